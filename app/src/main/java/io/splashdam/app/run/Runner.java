@@ -62,7 +62,8 @@ final class Runner {
 
     /** Runs the pipeline until it ends, and returns the exit code. */
     int run() {
-        Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
+        Thread hook = new Thread(this::stop, "stop");
+        Runtime.getRuntime().addShutdownHook(hook);
         try {
             PipelineParts parts = isEnding ? definition.parts().once() : definition.parts();
             warnOfUnusedSettings();
@@ -90,6 +91,15 @@ final class Runner {
         } finally {
             out.flush();
             stopped.countDown();
+            remove(hook);
+        }
+    }
+
+    private static void remove(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // A signal has started the hook, which ends the process.
         }
     }
 
@@ -220,7 +230,7 @@ final class Runner {
     }
 
     /**
-     * The shutdown hook, which runs on SIGTERM and SIGINT and at a regular exit. Waits until the main thread has
+     * The shutdown hook, which runs on SIGTERM and SIGINT. Waits until the main thread has
      * committed and released all resources, and only then lets the process exit.
      */
     private void stop() {

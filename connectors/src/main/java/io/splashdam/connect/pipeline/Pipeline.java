@@ -1,18 +1,23 @@
 package io.splashdam.connect.pipeline;
 
-import io.splashdam.streams.engine.changes.StatePlan;
-import java.util.stream.Collectors;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.runtime.ConnectorStatus;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.runtime.HostBroker;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.StartFailure;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +34,10 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * A connector that fails does not stop the others. New records wait in its topic, {@link #status} returns the reason,
+ * Several processes can run the same pipeline on a cluster. They share the tasks of the applications. Each connector, and
+ * each application with {@code exchange=local}, runs in one elected process, and the others stand by.
+ *
+ * <p>A connector that fails does not stop the others. New records wait in its topic, {@link #status} returns the reason,
  * and {@link ConnectRunner#restart} continues. An embedded broker closes its pipelines before it stops. Thread-safe.
  */
 public final class Pipeline implements AutoCloseable {
@@ -68,7 +76,7 @@ public final class Pipeline implements AutoCloseable {
      */
     public Pipeline(PipelineParts parts, LogClient logClient, Map<String, String> clientSettings) {
         this.parts = parts;
-        LogClient shared = logClient;
+        LogClient shared = parts.namedTopics().stream().findFirst().map(logClient::withElections).orElse(logClient);
         this.logClient = shared.withSettings(clientSettings);
         this.apps = parts.applications().stream()
                 .map(each -> new KafkaStreams(each.topology().withoutConnectors(), each.config(), shared))
@@ -85,18 +93,48 @@ public final class Pipeline implements AutoCloseable {
     public List<TopicDefinition> check() {
         List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);
         apps.forEach(app -> app.internals().check(partitionCounts(missing)));
+        expectNoAbandonedOffsets();
         return missing;
     }
 
     /** Returns for each application what a start would do with its state. Changes nothing. */
     public List<StatePlan> plans() {
         Map<String, Integer> planned = partitionCounts(TopicPlan.missingTopics(parts, logClient));
+        expectNoAbandonedOffsets();
         return apps.stream().map(app -> app.internals().plan(planned)).toList();
     }
 
     /** Joined topics either all have a number of partitions, or all get the default of the brokers. */
     private static Map<String, Integer> partitionCounts(List<TopicDefinition> topics) {
         return topics.stream().collect(Collectors.toMap(TopicDefinition::name, topic -> Math.max(1, topic.partitions())));
+    }
+
+    /** The only application has the id of the pipeline. If it gets a name, it would process all records again. */
+    private void expectNoAbandonedOffsets() {
+        List<PipelineApplication> all = parts.applications();
+        if (all.isEmpty() || all.stream().anyMatch(each -> each.config().applicationId().equals(parts.id()))) {
+            return;
+        }
+        Set<String> read = new HashSet<>();
+        try {
+            logClient.latestCommittedOffsets(parts.id()).forEach((partition, offset) -> {
+                if (offset > logClient.beginningOffset(partition)) {
+                    read.add(partition.topic());
+                }
+            });
+        } catch (LogAccessFailure e) {
+            // ACLs may deny a group that the pipeline does not use. Other causes also fail the start.
+            log.debug("The offsets of group {} cannot be read", parts.id(), e);
+        }
+        for (PipelineApplication each : all) {
+            String id = each.config().applicationId();
+            if (!Collections.disjoint(read, each.topology().sourceTopics())
+                    && logClient.latestCommittedOffsets(id).isEmpty()) {
+                throw new StartFailure(each + " would start from the beginning as " + id + ", but application "
+                        + parts.id() + " has read its input before; continue with " + each + ".application.id="
+                        + parts.id() + ", or reset application " + parts.id());
+            }
+        }
     }
 
     /**
@@ -107,7 +145,7 @@ public final class Pipeline implements AutoCloseable {
     public void start() {
         check().forEach(topic -> {
             logClient.createTopicIfAbsent(topic.name(), topic.partitions(), topic.settings());
-            log.info("Created topic {} with {} partitions", topic.name(), logClient.partitionCount(topic.name()));
+            log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
         });
         apps.forEach(KafkaStreams::start);
         parts.connectors().forEach(connector -> connector.start(connectors));

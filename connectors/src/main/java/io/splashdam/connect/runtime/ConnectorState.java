@@ -7,7 +7,7 @@ public enum ConnectorState {
 
     /** The connector reads and writes records. */
     RUNNING,
-    /** Another node of the cluster runs the connector. This one takes over if that node fails. */
+    /** Another instance runs the connector. This one takes over if that one ends or fails. */
     STANDBY,
 
     /** The source or sink is closed until the connector is resumed. */

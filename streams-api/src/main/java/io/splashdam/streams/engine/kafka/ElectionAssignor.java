@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.streams.engine.runtime.Election;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -19,15 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Elects one member of a consumer group. The member that was elected last keeps its role.
- * The subscription of a member contains the generation in which it was elected, or -1.
+ * The subscription of a member contains the generation in which it was elected, or -1. The elected member gets the
+ * first partition of the topic to which it has subscribed, and never reads it.
  *
  * <p>The consumer creates the instance by class name, so the class is public, and calls it on its own thread.
  */
 public final class ElectionAssignor implements ConsumerPartitionAssignor, Configurable {
     static final String ELECTION = "splashdam.internal.election";
-
-    /** The elected member gets this partition, which exists wherever a group does. It is never read. */
-    static final TopicPartition TOKEN = new TopicPartition(ClusterImage.OFFSETS_TOPIC, 0);
 
     private static final int NOT_ELECTED = -1;
 
@@ -60,9 +57,11 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
                         member, subscription.userData().duplicate().getInt()));
         String elected = Collections.max(generations.entrySet(), Map.Entry.comparingByValue())
                 .getKey();
+        var token = new TopicPartition(
+                Objects.requireNonNull(group.groupSubscription().get(elected)).topics().get(0), 0);
         Map<String, Assignment> assignments = new HashMap<>();
         for (String member : generations.keySet()) {
-            assignments.put(member, new Assignment(member.equals(elected) ? List.of(TOKEN) : List.of()));
+            assignments.put(member, new Assignment(member.equals(elected) ? List.of(token) : List.of()));
         }
         return new GroupAssignment(assignments);
     }

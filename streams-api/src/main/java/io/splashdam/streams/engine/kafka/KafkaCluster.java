@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.GroupProtocol;
@@ -75,8 +76,12 @@ public final class KafkaCluster implements LogClient {
     /** The node of the cluster in whose process the application runs, or null if it runs elsewhere. */
     private final @Nullable HostBroker host;
 
-    private KafkaCluster(ClientSettings settings, @Nullable HostBroker host) {
+    /** The topic to which the members of elections subscribe, or null if there are no elections. */
+    private final @Nullable String electionTopic;
+
+    private KafkaCluster(ClientSettings settings, @Nullable HostBroker host, @Nullable String electionTopic) {
         this.host = host;
+        this.electionTopic = electionTopic;
         this.settings = settings;
         this.admin = new SharedAdminClient(settings);
     }
@@ -93,7 +98,7 @@ public final class KafkaCluster implements LogClient {
 
     /** Creates a connection like {@link #at(String, Map)}, with the given factory of clients. */
     public static KafkaCluster at(String bootstrap, Map<String, ?> clientConfig, KafkaClients clients) {
-        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig, clients), null);
+        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig, clients), null, null);
     }
 
     /**
@@ -101,7 +106,7 @@ public final class KafkaCluster implements LogClient {
      * log, and elects one node for work that cannot be shared. The other parameters are those of {@link #at}.
      */
     public static LogClient inNode(HostBroker host, String bootstrap, Map<String, ?> clientConfig) {
-        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), host);
+        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), host, ClusterImage.OFFSETS_TOPIC);
     }
 
     /**
@@ -132,7 +137,12 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public LogClient withSettings(Map<String, ?> ofApplication) {
-        return ofApplication.isEmpty() ? this : new KafkaCluster(settings.withDefaults(ofApplication), host);
+        return ofApplication.isEmpty() ? this : new KafkaCluster(settings.withDefaults(ofApplication), host, electionTopic);
+    }
+
+    @Override
+    public LogClient withElections(String topic) {
+        return electionTopic != null ? this : new KafkaCluster(settings, host, topic);
     }
 
     /** Removes a static member from its group. If this fails, its session expires. */
@@ -273,7 +283,7 @@ public final class KafkaCluster implements LogClient {
                         settings,
                         applicationId,
                         applicationId + "-" + taskGroup,
-                        host == null ? KafkaTransaction.Owner.STANDALONE : KafkaTransaction.Owner.ELECTED)
+                        electionTopic == null ? KafkaTransaction.Owner.STANDALONE : KafkaTransaction.Owner.ELECTED)
                 : new KafkaAtLeastOnce(this, settings, applicationId);
     }
 
@@ -294,7 +304,8 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public @Nullable Election election(String work) {
-        return host == null ? null : KafkaElection.join(settings, work, host.nodeId());
+        String member = host == null ? "instance-" + UUID.randomUUID() : "node-" + host.nodeId();
+        return electionTopic == null ? null : KafkaElection.join(settings, work, member, electionTopic);
     }
 
     @Override

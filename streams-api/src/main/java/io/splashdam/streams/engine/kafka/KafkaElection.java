@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Elects a node with the consumer group {@code WORK-election}. A node that restarts within the session timeout keeps its
+ * Elects an instance with the consumer group {@code WORK-election}. A node that restarts within the session timeout keeps its
  * role (KIP-345). Thread-safe; a thread of its own owns the consumer.
  */
 final class KafkaElection implements Election {
@@ -29,7 +29,8 @@ final class KafkaElection implements Election {
 
     private final ClientSettings settings;
     private final String work;
-    private final int nodeId;
+    private final String member;
+    private final String topic;
     private final Thread thread;
     private final AtomicBoolean isVerificationDue = new AtomicBoolean();
     private Role loggedRole = Role.UNDECIDED;
@@ -37,15 +38,16 @@ final class KafkaElection implements Election {
     private volatile @Nullable RuntimeException failure;
     private volatile boolean isClosing;
 
-    private KafkaElection(ClientSettings settings, String work, int nodeId) {
+    private KafkaElection(ClientSettings settings, String work, String member, String topic) {
         this.settings = settings;
         this.work = work;
-        this.nodeId = nodeId;
+        this.member = member;
+        this.topic = topic;
         this.thread = new Thread(this::run, work + "-election");
     }
 
-    static Election join(ClientSettings settings, String work, int nodeId) {
-        KafkaElection election = new KafkaElection(settings, work, nodeId);
+    static Election join(ClientSettings settings, String work, String member, String topic) {
+        KafkaElection election = new KafkaElection(settings, work, member, topic);
         election.thread.setDaemon(true);
         election.thread.start();
         return election;
@@ -58,7 +60,7 @@ final class KafkaElection implements Election {
             } catch (FencedInstanceIdException e) {
                 // Node ids are unique, so the member id came from a coordinator that was replaced before it could store
                 // it.
-                log.warn("The election of {} has fenced node {}; joining again", work, nodeId);
+                log.warn("The election of {} has fenced {}; joining again", work, member);
                 role = Role.UNDECIDED;
             } catch (RuntimeException e) {
                 failure = e;
@@ -70,13 +72,13 @@ final class KafkaElection implements Election {
         Map<String, Object> config = settings.member(
                 IsolationLevel.READ_UNCOMMITTED,
                 work + "-election",
-                "node-" + nodeId,
+                member,
                 ElectionAssignor.class,
                 Map.of(ElectionAssignor.ELECTION, this));
         // This consumer reads no records.
         config.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
         try (KafkaConsumer<?, ?> consumer = new KafkaConsumer<>(config)) {
-            consumer.subscribe(List.of(ElectionAssignor.TOKEN.topic()), new ReadNothing(consumer));
+            consumer.subscribe(List.of(topic), new ReadNothing(consumer));
             while (!isClosing) {
                 if (isVerificationDue.getAndSet(false)) {
                     consumer.enforceRebalance("the work has failed");
@@ -95,7 +97,7 @@ final class KafkaElection implements Election {
         role = result;
         if (result != loggedRole) {
             loggedRole = result;
-            log.info("{} is {} on node {}", work, result, nodeId);
+            log.info("{} is {} on {}", work, result, member);
         }
     }
 
@@ -104,7 +106,7 @@ final class KafkaElection implements Election {
         RuntimeException cause = failure;
         if (cause != null) {
             throw new LogAccessFailure(
-                    "The election of the node that runs " + work + " has failed: " + cause.getMessage(), cause);
+                    "The election of the instance that runs " + work + " has failed: " + cause.getMessage(), cause);
         }
         return role;
     }

@@ -214,6 +214,16 @@ public interface LogClient {
         return null;
     }
 
+    /**
+     * Returns a client that has {@linkplain #election elections} if several processes can use this log. An instance then
+     * stands by for work that cannot be shared, instead of replacing the instance that does it.
+     *
+     * @param topic a topic that the client may describe, to which the members of an election subscribe. It is not read
+     */
+    default LogClient withElections(String topic) {
+        return this;
+    }
+
     /** Returns those of the partitions to which an open transaction has written. */
     default Set<TopicPartition> inOpenTransactions(Set<TopicPartition> partitions) {
         return Set.of();

@@ -1,0 +1,181 @@
+package io.splashdam.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.app.CommandRun;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.runtime.EndOffsetCheck;
+import io.splashdam.streams.engine.runtime.LogClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs pipeline files with an embedded broker. */
+class PipelineFileIT {
+    @TempDir
+    Path temp;
+
+    private CommandRun run(String lines) throws IOException {
+        String file = TestPipelines.file(temp, lines.split(" "));
+        return CommandRun.of("run", file, "--embedded", temp.resolve("data").toString(), "--exit-at-end");
+    }
+
+    private void succeed(String lines) throws IOException {
+        CommandRun run = run(lines);
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.out()).startsWith("running application.id=sums data=");
+    }
+
+    private void inspect(Consumer<LogClient> assertions) {
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            assertions.accept(Embedded.on(splashdam));
+        }
+    }
+
+    /** The names and steps are in the wrong order. In the second case, the applications form a cycle. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a>hours:per.minute:result b>minutes:raw:per.minute",
+                "a>hours:copied:result,minutes:raw:per.minute b>copy:per.minute:copied"
+            })
+    void windowsAreClosedStageByStage(String applications) throws IOException {
+        TestPipelines.appendMinutes(temp, 0, 90);
+        String lines = applications + " topic.raw.partitions=3 topic.per.minute.retention.ms=7d";
+
+        succeed(lines);
+        succeed(lines);
+
+        assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(TestPipelines.sumsOfHours(90));
+    }
+
+    @Test
+    void nothingIsLeftInACycle() throws IOException {
+        TestPipelines.append(temp, List.of(TestPipelines.json("k", 0, 25)));
+
+        succeed("a>countdown:raw:back b>copy:back:raw");
+
+        assertThat(TestPipelines.results(temp)).containsExactly(TestPipelines.json("k", 0, 0));
+    }
+
+    @Test
+    void missingTopicsFitTheirUse() throws IOException {
+        TestPipelines.append(temp, List.of());
+        String lines = "a>copy:raw:result b>join:result:a.delete,global:codes:- broker.num.partitions=2"
+                + " topic.a.delete.partitions=5 topic.a.delete.retention.ms=1h topic.codes.segment.ms=1d"
+                + " app.a.errors.dead.letter.queue.topic.name=bad";
+
+        succeed(lines);
+
+        inspect(log -> {
+            assertThat(Stream.of("result", "joined", "raw", "codes", "bad").map(log::partitionCount))
+                    .containsExactly(5, 5, 2, 2, 2);
+            assertThat(log.topicSettings("a.delete")).containsEntry("retention.ms", "3600000");
+            assertThat(log.topicSettings("codes")).containsEntry("cleanup.policy", "compact");
+        });
+        CommandRun changed = run(lines + " topic.raw.partitions=3 topic.codes.cleanup.policy=delete");
+        assertThat(changed.err())
+                .contains("topic codes has cleanup.policy=compact instead of delete; topic raw has partitions=2 instead of 3");
+        assertThat(changed.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void aFailedCheckLeavesTheLogUnchanged() throws IOException {
+        TestPipelines.appendMinutes(temp, 0, 1);
+
+        CommandRun misspelled = run("a>copy:rav:out b>copy:else:out");
+        CommandRun unequal = run("a>copy:raw:result z>join:raw:t topic.raw.partitions=2 topic.t.partitions=3");
+
+        assertThat(misspelled.err())
+                .contains("Topic else, which app.b reads", "(did you mean raw?)", "Topic result, which sink.out reads")
+                .hasLineCount(1);
+        assertThat(misspelled.exitCode()).isEqualTo(3);
+        assertThat(unequal.err()).contains("give both topics the same number of partitions");
+        inspect(log -> assertThat(log.topics()).isEmpty());
+    }
+
+    @Test
+    void nothingIsReadIfAConnectorCannotBeOpened() throws IOException {
+        TestPipelines.appendMinutes(temp, 0, 1);
+        Files.createFile(temp.resolve("out"));
+
+        CommandRun run = run("a>copy:raw:result");
+
+        assertThat(run.err()).startsWith("splashdam run: out: ");
+        assertThat(run.out()).isEmpty();
+        inspect(log -> assertThat(new EndOffsetCheck("nobody", List.of("raw"), log).isCommitted()).isTrue());
+    }
+
+    @Test
+    void aFailedApplicationStopsAll() throws IOException {
+        TestPipelines.appendMinutes(temp, 0, 1);
+
+        CommandRun run = run("a>copy:raw:next b>fail:next:result");
+
+        assertThat(run.err()).startsWith("splashdam run: app.b: ").contains("NumberFormatException");
+        assertThat(run.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void anApplicationThatGetsANameDoesNotStartAgain() throws IOException {
+        TestPipelines.appendMinutes(temp, 0, 1);
+        succeed("app=" + TestPipelines.Steps.class.getName() + " custom.steps=copy:raw:result");
+
+        assertThat(run("a>copy:raw:result").err()).contains("app.a.application.id=sums");
+        succeed("a>copy:raw:result app.a.application.id=sums");
+
+        assertThat(TestPipelines.results(temp)).hasSize(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "console.listener=:0 | console.listener is a setting of brokers; write broker.console.listener",
+                "app.a.num.partitions=2 | app.a.num.partitions is a setting of brokers",
+                "broker.num.partitons=2 | did you mean num.partitions?",
+                "app.b.num.stream.threads=2 | there is no application b",
+                "app.a.topic.raw.partitions=2 | applies to the whole pipeline; write topic.raw.partitions",
+                "app=X | app.a.class cannot be combined with app",
+                "topic.rav.partitions=2 | a topic that the pipeline reads or writes: raw, result",
+                "topic.raw.partitions=0 | topic.raw.partitions=0: expected a number from 1",
+                "topic.raw.retension.ms=1 | did you mean retention.ms?",
+                "source.im.key=k | source.im.topic is missing",
+                "sink.out.errors.deadletterqueue.topic.name=d | write errors.dead.letter.queue.topic.name",
+                "errors.deadletterqueue.topic.name=d | errors.dead.letter.queue.topic.name",
+                "out>copy:x:y | app.out and sink.out have the same consumer group, sums-out"
+            })
+    void aKeyWithoutEffectIsRefused(String line, String message) throws IOException {
+        CommandRun run = run("a>copy:raw:result " + line);
+
+        assertThat(run.err()).contains(message).hasLineCount(1);
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(temp.resolve("data")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text", "mermaid", "svg"})
+    void thePictureShowsAllParts(String format) throws IOException {
+        String file = TestPipelines.file(
+                temp,
+                "a>minutes:raw:next",
+                "b>copy:next:result",
+                "topic.next.partitions=4",
+                "sink.out.directory=${env:SPLASHDAM_NOT_SET}");
+
+        CommandRun run = CommandRun.of("run", file, "--print", format);
+
+        assertThat(run.out())
+                .as(run.err())
+                .contains("source.in", "file in.json", "app.a", "sums-1", "partitions=4", "app.b", "sink.out");
+    }
+}
