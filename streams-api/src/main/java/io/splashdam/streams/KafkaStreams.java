@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import java.util.List;
 import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
 import io.splashdam.streams.engine.app.AppQueries;
 import io.splashdam.streams.engine.app.CatchUp;
@@ -550,11 +551,12 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     /**
-     * Returns the number of records that each task has dropped since it was created, like Kafka Streams' {@code
-     * dropped-records-total}. Empty if the application does not run.
+     * Returns the records that this instance has dropped since its start, by operator and cause. Records that {@code
+     * withLateRecords} has saved are not included. A record counts again if it is processed again after a failed
+     * commit. Does not wait, and can also be called after the end.
      */
-    public Map<String, Long> droppedRecords() {
-        return state().isRunningOrRebalancing() ? app.started().reports().droppedRecords() : Map.of();
+    public List<DroppedRecords> droppedRecords() {
+        return app.context().metrics().drops().all();
     }
 
     /**

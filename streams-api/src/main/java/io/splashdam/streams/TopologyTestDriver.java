@@ -311,7 +311,7 @@ public class TopologyTestDriver implements Closeable {
         return createOutputTopic(topic, keySerde.deserializer(), valueSerde.deserializer());
     }
 
-    /** Returns the number of records that all tasks have dropped. Kafka Streams does not have this method. */
+    /** Returns the sum of the metric {@code dropped-records-total} of all tasks. Kafka Streams does not have this method. */
     public long droppedRecords() {
         return engines.stream()
                 .flatMap(engine -> engine.droppedCounts().values().stream())

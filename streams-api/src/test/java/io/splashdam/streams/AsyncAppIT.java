@@ -219,7 +219,7 @@ class AsyncAppIT {
             app.start();
             await().atMost(PATIENCE).until(() -> inFlight.get() == 10);
 
-            assertThat(app.droppedRecords().values()).containsOnly(0L); // the thread itself is asked
+            assertThat(app.droppedRecords()).isEmpty();
             assertThat(lines.records("out")).isZero();
             assertThat(inFlight.get()).as("no more begin").isEqualTo(10);
             answer.complete("late");

@@ -109,7 +109,7 @@ class BlockedFunctionIT {
                 assertThat(app.store("latest").get(KEYS.get(0))).as(place).isEqualTo("before");
                 assertThat(app.store("latest").all()).toIterable().hasSize(2);
                 assertThat(app.store("global").get(KEYS.get(0))).isEqualTo("before");
-                assertThat(app.droppedRecords()).hasSize(2);
+                assertThat(app.droppedRecords()).isEmpty();
                 assertThat(get(server, "/")).contains("RUNNING");
                 assertThat(get(server, "/stores/latest")).contains("before", place);
 
@@ -219,7 +219,7 @@ class BlockedFunctionIT {
         assertThat(streams.queryMetadataForKey("latest", key, new StringSerializer()))
                 .returns(partition, KeyQueryMetadata::partition);
         streams.metrics().values().forEach(metric -> metric.metricValue());
-        assertThat(streams.droppedRecords()).hasSize(2);
+        assertThat(streams.droppedRecords()).isEmpty();
         assertThat(streams.state()).isEqualTo(KafkaStreams.State.RUNNING);
     }
 
@@ -319,7 +319,7 @@ class BlockedFunctionIT {
         streams.start();
         until(() -> streams.metadataForLocalThreads().stream()
                         .noneMatch(thread -> thread.activeTasks().isEmpty())
-                && app.droppedRecords().size() == 2
+                && streams.metadataForLocalThreads().stream().mapToInt(thread -> thread.activeTasks().size()).sum() == 2
                 && app.state() == State.RUNNING);
         return streams;
     }

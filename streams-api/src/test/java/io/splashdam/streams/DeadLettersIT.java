@@ -96,8 +96,9 @@ class DeadLettersIT {
             awaitCounts(app, splashdam);
             assertThat(WordCountAppIT.table(app)).isEqualTo(Map.of("a", 3L, "b", 2L, "c", 1L, "$3", 1L));
             assertThat(lines.readCounts("counted")).isEqualTo(Map.of("a", 3L, "b", 2L, "c", 1L));
-            assertThat(app.droppedRecords().values().stream()
-                            .mapToLong(Long::longValue)
+            assertThat(app.droppedRecords().stream()
+                            .filter(dropped -> dropped.cause() == DroppedRecords.Cause.DEAD_LETTER)
+                            .mapToLong(DroppedRecords::count)
                             .sum())
                     .isEqualTo(4); // !2, #1, #4, and the count of $3
             Map<String, Map<String, String>> letters = lines.headers("dead");

@@ -1,6 +1,7 @@
 package io.splashdam.app.run;
 
 import java.nio.file.Files;
+import io.splashdam.streams.DroppedRecords;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.connect.pipeline.Pipeline;
@@ -154,6 +155,7 @@ final class Runner {
             }
         }
         throwFailure(pipeline);
+        printDropped(pipeline.apps());
         print(progress.summary(pipeline.status(), System.nanoTime()));
     }
 
@@ -205,6 +207,17 @@ final class Runner {
                     ExitCode.FAILED,
                     "the application has not stopped within 30 s; the next run continues from its last commit",
                     "");
+        }
+    }
+
+    /** The log has the first example and a remedy for each of these lines. */
+    private void printDropped(List<KafkaStreams> apps) {
+        for (int i = 0; i < apps.size(); i++) {
+            String name = apps.size() == 1 ? "" : definition.parts().applications().get(i) + ": ";
+            for (DroppedRecords dropped : apps.get(i).droppedRecords()) {
+                print(name + "dropped records=" + dropped.count() + " cause=" + dropped.cause().id() + " operator="
+                        + dropped.label());
+            }
         }
     }
 

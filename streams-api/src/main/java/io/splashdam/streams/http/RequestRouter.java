@@ -1,5 +1,6 @@
 package io.splashdam.streams.http;
 
+
 import io.splashdam.state.StorePage;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.AppQueries;

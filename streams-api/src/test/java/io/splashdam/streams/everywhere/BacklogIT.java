@@ -373,7 +373,7 @@ class BacklogIT {
 
         try (KafkaStreams app = start(Place.EMBEDDED)) {
             await().untilAsserted(() ->
-                    assertThat(logged.toString(StandardCharsets.UTF_8)).contains("{per-second="));
+                    assertThat(logged.toString(StandardCharsets.UTF_8)).contains(", per-second) has dropped records that arrived too late"));
             assertThat(app.failure()).isNull();
         } finally {
             System.setErr(err);

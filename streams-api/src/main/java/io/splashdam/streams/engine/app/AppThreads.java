@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.changes.ChangeCheck;
+
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.KafkaStreams;

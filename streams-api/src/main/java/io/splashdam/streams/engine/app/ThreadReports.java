@@ -94,15 +94,4 @@ public final class ThreadReports {
         }
         return lags;
     }
-
-    /** Implements {@link KafkaStreams#droppedRecords}. */
-    public Map<String, Long> droppedRecords() {
-        Map<String, Long> dropped = new TreeMap<>();
-        for (StreamThread thread : threads) {
-            if (!thread.hasEnded()) {
-                thread.droppedCounts().forEach((task, count) -> dropped.put(task.toString(), count));
-            }
-        }
-        return dropped;
-    }
 }

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.delay;
 
+import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.delay.Attempts.Position;
 import io.splashdam.streams.engine.operator.DerivedRecordNumbers;
@@ -37,7 +39,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     private final TaskId taskId;
     private final Output output;
     private final TaskProgress taskProgress;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final @Nullable OperatorFailureHandler taskHandler;
     private final HeldRecords held;
     private final RetryPolicy plan;
@@ -62,7 +64,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
         this.taskId = TaskId.parse(context.taskId());
         this.output = context.output();
         this.taskProgress = context.progress();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.taskHandler = context.failureHandler();
         this.held = new HeldRecords(context, store, keySerde, valueSerde, this::tryAgain);
         this.plan = plan;
@@ -117,7 +119,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
                 in.timestampMs(),
                 null,
                 null);
-        countDropped.run();
+        drops.add(Cause.DEAD_LETTER, in);
         output.forwardToExcluded(
                 in.withHeaders(List.of(DeadLetter.headers(place, cause).toArray())));
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class AppMetrics implements StreamsMetrics, AutoCloseable {
     private final Supplier<Metrics> factory;
     private final boolean hasBuiltIn;
+    private final DropCounts drops = new DropCounts();
     private @Nullable Metrics registry;
 
     /** @param hasBuiltIn false if only the sensors of the application's own code are recorded */
@@ -43,6 +44,11 @@ public final class AppMetrics implements StreamsMetrics, AutoCloseable {
     /** Returns true if the application, its threads and its tasks record their metrics. */
     public boolean hasBuiltIn() {
         return hasBuiltIn;
+    }
+
+    /** Returns the counts of dropped records, which are kept without built-in metrics too. */
+    public DropCounts drops() {
+        return drops;
     }
 
     /** Creates an empty group of metrics. The tags are names and values in turns. */

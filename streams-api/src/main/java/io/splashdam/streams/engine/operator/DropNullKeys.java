@@ -3,11 +3,11 @@ package io.splashdam.streams.engine.operator;
 /** Drops records without a key, because they cannot be grouped. Does not deserialize any record. */
 public final class DropNullKeys implements StatelessOperator {
     private final Output output;
-    private final Runnable countDropped;
+    private final Drops drops;
 
     private DropNullKeys(OperatorContext context) {
         this.output = context.output();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
     }
 
     /** Returns a factory for the operator. */
@@ -18,7 +18,7 @@ public final class DropNullKeys implements StatelessOperator {
     @Override
     public void process(Row in) {
         if (in.key().isNull()) {
-            countDropped.run();
+            drops.addIncomplete(in);
         } else {
             output.forward(in);
         }

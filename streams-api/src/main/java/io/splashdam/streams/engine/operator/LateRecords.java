@@ -1,5 +1,9 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.engine.metrics.DropCounts;
+import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,8 +11,8 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 
 /**
- * Counts the records that arrived after their windows had closed. If the topology has a node for late records, they are
- * also forwarded to it, with headers that name the missed window.
+ * Handles the records that arrived after their windows had closed. If the topology has a node for late records, they
+ * are forwarded to it, with headers that name the missed window. Otherwise they are reported as dropped.
  *
  * <p>Owned by the task's thread.
  */
@@ -33,7 +37,9 @@ public final class LateRecords {
      */
     public static final String CLOSED_UP_TO = "splashdam.late.closed.up.to";
 
-    private final Runnable countDropped;
+    private final Drops drops;
+    private final boolean usesWatermarks;
+    private final PartitionTimes partitionTimes = new PartitionTimes();
     private final Output output;
     private final boolean isForwarded;
     private long startMs;
@@ -41,7 +47,8 @@ public final class LateRecords {
     private boolean isMissed;
 
     private LateRecords(OperatorContext context, boolean isForwarded) {
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
+        this.usesWatermarks = context.progress().usesWatermarks();
         this.output = context.output();
         this.isForwarded = isForwarded;
         if (isForwarded) {
@@ -61,7 +68,7 @@ public final class LateRecords {
 
     /** Notes that the current record arrived too late for a window. */
     public void addMissedWindow(long windowStartMs, long windowEndMs) {
-        countDropped.run();
+        drops.addToMetric();
         isMissed = true;
         startMs = windowStartMs;
         endMs = windowEndMs;
@@ -71,16 +78,40 @@ public final class LateRecords {
      * Completes the current record. It is late if it missed a window and no other window accepted it.
      *
      * @param isTaken true if at least one window accepted the record
+     * @param streamTimeMs the operator's stream time or watermark
      */
-    public void finishRecord(Row in, boolean isTaken, long closedUpToMs) {
+    public void finishRecord(Row in, boolean isTaken, long closedUpToMs, long streamTimeMs) {
+        Origin origin = in.origin();
+        TopicPartition read = origin == null || usesWatermarks ? null : origin.read();
+        if (read != null) {
+            partitionTimes.add(read, in.timestampMs());
+        }
         if (isMissed && !isTaken && isForwarded) {
             List<Header> headers = new ArrayList<>(in.headers());
             headers.add(header(WINDOW_START, startMs));
             headers.add(header(WINDOW_END, endMs));
             headers.add(header(CLOSED_UP_TO, closedUpToMs));
             output.forwardToExcluded(in.withHeaders(headers));
+        } else if (isMissed) {
+            long closingMs = endMs + (streamTimeMs - closedUpToMs);
+            TopicPartition ahead = read == null || isTaken ? null : partitionTimes.aheadAt(closingMs);
+            Cause cause = isTaken ? Cause.LATE_FOR_SOME_WINDOWS : ahead != null ? Cause.LATE_PARTITION_BEHIND : Cause.LATE;
+            drops.report(cause, origin, in.timestampMs(), () -> details(streamTimeMs, read, ahead));
         }
         isMissed = false;
+    }
+
+    private String details(long streamTimeMs, @Nullable TopicPartition read, @Nullable TopicPartition ahead) {
+        String window = startMs == endMs ? "" : ", window " + DropCounts.time(startMs) + " to " + DropCounts.time(endMs);
+        String time = (usesWatermarks ? ", watermark " : ", stream time ") + DropCounts.time(streamTimeMs);
+        if (ahead != null) {
+            return window + time + ", closed by partition " + ahead.partition() + " of " + ahead.topic();
+        }
+        // The partition from which the record came before the repartitioning is unknown.
+        return read != null && read.topic().endsWith("-repartition")
+                ? window + time + ". A repartition topic mixes partitions of which one may be ahead; watermarks wait for"
+                        + " all of them, and require exchange=local and Consumed.withWatermarks"
+                : window + time;
     }
 
     private static Header header(String name, long timeMs) {

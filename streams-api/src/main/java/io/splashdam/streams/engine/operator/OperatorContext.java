@@ -68,10 +68,8 @@ public interface OperatorContext {
     /** Returns the task's stream time and the position of the current record. */
     TaskProgress progress();
 
-    /** Returns the action that counts a record which this operator has dropped. */
-    default Runnable dropCounter() {
-        return progress().dropCounter(name());
-    }
+    /** Returns the counters of the records that this operator drops. */
+    Drops drops();
 
     /** Returns the scheduled punctuations of the task. */
     Punctuations punctuations();

@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.operator;
 
 import java.util.function.UnaryOperator;
 import io.splashdam.streams.engine.time.CombinedWatermark;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -22,7 +21,6 @@ public final class TaskProgress {
     private final UnaryOperator<String> storedNames;
     private final Map<String, Long> emittedMs = new TreeMap<>();
     private final OperatorTimes operatorTimes = new OperatorTimes();
-    private final Map<String, long[]> droppedByNode = new HashMap<>();
     private boolean hasCommitMetadata;
     private long streamTimeMs = NONE;
     private long wallClockMs;
@@ -144,26 +142,10 @@ public final class TaskProgress {
         wallClockMs = nowMs;
     }
 
-    /**
-     * Returns the action that counts a record which a node has dropped: its window was closed, it lacked a key or value
-     * that the operator needs, or an exception handler has skipped it.
-     */
-    public Runnable dropCounter(String node) {
-        long[] ofNode = droppedByNode.computeIfAbsent(node, any -> new long[1]);
-        return () -> {
-            // Only one thread at a time writes the counts, so the increments need not be atomic.
-            ofNode[0]++;
-            droppedCount = droppedCount + 1;
-        };
-    }
-
-    /** Adds the numbers of dropped records to those of their nodes. */
-    public void addDroppedTo(Map<String, Long> byNode) {
-        droppedByNode.forEach((node, count) -> {
-            if (count[0] > 0) {
-                byNode.merge(node, count[0], Long::sum);
-            }
-        });
+    // Only one thread at a time writes the count, so the increment need not be atomic.
+    @SuppressWarnings("NonAtomicVolatileUpdate")
+    void countDropped() {
+        droppedCount++;
     }
 
     /**

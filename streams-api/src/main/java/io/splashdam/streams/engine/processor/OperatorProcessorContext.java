@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.processor;
 
+import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.StreamsMetrics;
@@ -75,6 +76,11 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     /** Sets the headers of the current record, which the serdes of stores receive and may change. */
     void setHeaders(Headers current) {
         headers = current;
+    }
+
+    private void onLateVersion() {
+        context.drops().addToMetric();
+        context.drops().report(Cause.LATE, origin, timestampMs, () -> ", older than the history of a versioned store");
     }
 
     private Headers currentHeaders() {
@@ -208,7 +214,7 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
             long windowSizeMs = context.storeWindowSizeMs(name);
             return shared != null
                     ? StoreViews.ofShared(shared, keys, values, windowSizeMs)
-                    : StoreViews.of(store(name), keys, values, windowSizeMs, context.dropCounter());
+                    : StoreViews.of(store(name), keys, values, windowSizeMs, this::onLateVersion);
         });
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
@@ -8,7 +9,6 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.changelog.ChangelogReader;
-import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.stores.own.StoreEnvironment;
@@ -58,7 +58,7 @@ public final class GlobalStores implements AutoCloseable {
     private final ProcessorTopology topology;
     private final DefaultSerdes serdes;
     private final ExceptionHandlers handlers;
-    private final StreamsMetrics metrics;
+    private final AppMetrics metrics;
     private final LogClient logClient;
     private final StoreOpener opener;
     private final Map<String, FilledStore> byTopic = new LinkedHashMap<>();
@@ -104,7 +104,7 @@ public final class GlobalStores implements AutoCloseable {
             ProcessorTopology topology,
             DefaultSerdes serdes,
             ExceptionHandlers handlers,
-            StreamsMetrics metrics,
+            AppMetrics metrics,
             LogClient logClient,
             StoreOpener opener) {
         this.applicationId = applicationId;

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -59,21 +58,5 @@ record RunningTasks(Map<TaskId, Task> tasks) {
      */
     Map<TaskId, Long> droppedCounts() {
         return tasks.values().stream().collect(Collectors.toMap(Task::id, Task::droppedCount));
-    }
-
-    /** Returns the number of dropped records for each node that has dropped any. */
-    Map<String, Long> droppedByNode() {
-        Map<String, Long> byNode = new TreeMap<>();
-        tasks.values().forEach(task -> task.addDroppedTo(byNode));
-        return byNode;
-    }
-
-    /** Returns the sum of {@link #droppedCounts}. */
-    long droppedCount() {
-        long count = 0;
-        for (Task task : tasks.values()) {
-            count += task.droppedCount();
-        }
-        return count;
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
@@ -47,7 +48,7 @@ public final class StreamThread {
     private final WorkLimit cacheLimit;
 
     private final RestartPolicy restartPolicy;
-    private final DroppedRecordsLog droppedRecords;
+    private final DropCounts drops;
     private final Thread thread;
     private final CountDownLatch ended = new CountDownLatch(1);
     private ThreadTasks tasks;
@@ -118,7 +119,7 @@ public final class StreamThread {
                 new WorkLimit(engine.flushBudgetMs(commitIntervalMs), FIRST_CACHED_CHANGES, Integer.MAX_VALUE);
         this.listener = listener;
         this.restartPolicy = new RestartPolicy(name);
-        this.droppedRecords = new DroppedRecordsLog(name);
+        this.drops = appMetrics.drops();
         this.thread = new Thread(this::run, name);
     }
 
@@ -157,6 +158,7 @@ public final class StreamThread {
         try {
             failure = closeResources(failure);
             rejectEndInput();
+            logDrops(true);
             metrics.close();
             listener.ended(failure);
         } finally {
@@ -226,13 +228,17 @@ public final class StreamThread {
         source = tasks.source();
     }
 
+    private void logDrops(boolean isLast) {
+        drops.takeUnreported(clock.millis(), isLast).forEach(dropped -> log.warn("{}: {}", thread.getName(), dropped));
+    }
+
     private void loop() {
         CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
         WorkCycle cycle = new WorkCycle(tasks, schedule, clock, metrics);
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
             countTasks();
-            droppedRecords.update(engine.running(), clock.millis());
+            logDrops(false);
             writeStoresIfRequested();
             endInputIfRequested();
             engine.finishCommitIfComplete();
@@ -368,11 +374,6 @@ public final class StreamThread {
             rejectEndInput();
         }
         return done;
-    }
-
-    /** Returns the current {@link Engine#droppedCounts}. May be called by any thread. */
-    public Map<TaskId, Long> droppedCounts() {
-        return engine.droppedCounts();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.task.LocalPartition;

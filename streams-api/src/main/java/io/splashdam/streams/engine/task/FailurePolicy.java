@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.engine.operator.Drops;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -45,15 +48,17 @@ final class FailurePolicy implements OperatorFailureHandler {
 
     private final TaskId taskId;
     private final UnaryOperator<String> labels;
+    private final Function<String, Drops> drops;
     private final TaskProgress taskProgress;
     private final ExceptionHandlers handlers;
     private final Outputs outputs;
     private final Map<String, Outputs.TopicOutput> deadLetterTopics = new HashMap<>();
     private int partitionWithoutKey;
 
-    FailurePolicy(TaskId taskId, UnaryOperator<String> labels, TaskProgress taskProgress, ExceptionHandlers handlers, Outputs outputs) {
+    FailurePolicy(TaskId taskId, UnaryOperator<String> labels, Function<String, Drops> drops, TaskProgress taskProgress, ExceptionHandlers handlers, Outputs outputs) {
         this.taskId = taskId;
         this.labels = labels;
+        this.drops = drops;
         this.taskProgress = taskProgress;
         this.handlers = handlers;
         this.outputs = outputs;
@@ -107,12 +112,12 @@ final class FailurePolicy implements OperatorFailureHandler {
         if (response.result() == DeserializationExceptionHandler.Result.FAIL) {
             throw stop(new OperatorFailure(source, in.origin(), cause), response.deadLetterQueueRecords());
         }
-        skip(source, response.deadLetterQueueRecords());
+        skip(source, in, reason, response.deadLetterQueueRecords());
     }
 
     @Override
     public void handleFailure(String operator, Row in, Exception cause) {
-        callHandler(operator, in.origin(), describe(operator, in), cause, record(in));
+        callHandler(operator, in, describe(operator, in), cause, record(in));
     }
 
     @Override
@@ -122,10 +127,11 @@ final class FailurePolicy implements OperatorFailureHandler {
 
     private void callHandler(
             String operator,
-            @Nullable Origin origin,
+            @Nullable Row in,
             ErrorHandlerContext context,
             Exception cause,
             @Nullable Record<?, ?> record) {
+        Origin origin = in == null ? null : in.origin();
         if (OperatorFailureHandler.isFatal(cause)) {
             throw new OperatorFailure(operator, origin, cause);
         }
@@ -134,7 +140,7 @@ final class FailurePolicy implements OperatorFailureHandler {
         if (response.result() == ProcessingExceptionHandler.Result.FAIL) {
             throw stop(new OperatorFailure(operator, origin, cause), response.deadLetterQueueRecords());
         }
-        skip(operator, response.deadLetterQueueRecords());
+        skip(operator, in, cause, response.deadLetterQueueRecords());
     }
 
     private static @Nullable Record<?, ?> record(Row in) {
@@ -160,7 +166,7 @@ final class FailurePolicy implements OperatorFailureHandler {
         ErrorHandlerContext context = describe(sink, in);
         decide(
                 sink,
-                in.origin(),
+                in,
                 cause,
                 () -> handlers.production().handleSerializationError(context, record, cause, origin));
     }
@@ -172,7 +178,7 @@ final class FailurePolicy implements OperatorFailureHandler {
      */
     void handleRejected(String sink, Row in, ProducerRecord<byte[], byte[]> record, Exception cause) {
         ErrorHandlerContext context = describe(sink, in);
-        decide(sink, in.origin(), cause, () -> handlers.production().handleError(context, record, cause));
+        decide(sink, in, cause, () -> handlers.production().handleError(context, record, cause));
     }
 
     /** Returns false if a record that is refused after it was sent stops the application, and has no dead letter. */
@@ -198,14 +204,15 @@ final class FailurePolicy implements OperatorFailureHandler {
 
     private void decide(
             String sink,
-            @Nullable Origin origin,
+            Row in,
             Exception cause,
             Supplier<ProductionExceptionHandler.Response> handler) {
+        Origin origin = in.origin();
         ProductionExceptionHandler.Response response = ask(sink, origin, cause, handler);
         if (response.result() != ProductionExceptionHandler.Result.RESUME) {
             throw stop(new OperatorFailure(sink, origin, cause), response.deadLetterQueueRecords());
         }
-        skip(sink, response.deadLetterQueueRecords());
+        skip(sink, in, cause, response.deadLetterQueueRecords());
     }
 
     /** Calls a handler. Stops the application if it throws an exception or returns null. */
@@ -271,8 +278,18 @@ final class FailurePolicy implements OperatorFailureHandler {
         return failure;
     }
 
-    private void skip(String node, List<ProducerRecord<byte[], byte[]>> deadLetters) {
-        taskProgress.dropCounter(node).run();
+    /** {@code in} is null if a punctuation has failed, which drops no record. */
+    private void skip(
+            String node, @Nullable Row in, Exception cause, List<ProducerRecord<byte[], byte[]>> deadLetters) {
+        Drops ofNode = drops.apply(node);
+        ofNode.addToMetric();
+        if (in != null) {
+            ofNode.report(
+                    deadLetters.isEmpty() ? Cause.HANDLER : Cause.DEAD_LETTER,
+                    in.origin(),
+                    in.timestampMs(),
+                    () -> ", " + cause.getClass().getName());
+        }
         deadLetters.forEach(this::write);
     }
 

@@ -434,11 +434,6 @@ public final class Task implements AutoCloseable {
         return taskProgress.droppedCount();
     }
 
-    /** See {@link TaskProgress#addDroppedTo}. */
-    public void addDroppedTo(Map<String, Long> byNode) {
-        taskProgress.addDroppedTo(byNode);
-    }
-
     /** Returns true if the task should commit at once, because its stores have reached their heap limit. */
     public boolean isFull() {
         return stores != null && stores.isFull();

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.operator.Drops;
+import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
@@ -55,6 +57,7 @@ public final class TaskBuilder {
     private final Map<String, Operator> operators = new LinkedHashMap<>();
     private final TaskProgress taskProgress;
     private final Map<String, Object> shared = new HashMap<>();
+    private final Map<String, Drops> drops = new HashMap<>();
     private final DelayedStores delayedStores = new DelayedStores();
     private final Map<String, Header> changelogHeaders = new HashMap<>();
     private final FailurePolicy policy;
@@ -78,7 +81,7 @@ public final class TaskBuilder {
             Outputs outputs,
             DefaultSerdes serdes,
             ExceptionHandlers handlers,
-            StreamsMetrics metrics,
+            AppMetrics metrics,
             boolean isCaching,
             @Nullable LocalPartitions localPartitions,
             UnaryOperator<String> logTopic,
@@ -96,6 +99,7 @@ public final class TaskBuilder {
         this.policy = new FailurePolicy(
                 new TaskId(part.id(), partition),
                 topology::nodeLabel,
+                this::drops,
                 taskProgress,
                 environment.handlers().forTask(),
                 environment.outputs());
@@ -209,6 +213,11 @@ public final class TaskBuilder {
         for (RawStore store : stores.all()) {
             store.setInputPosition(task.position().ofStore(store.spec().isLogged(), delayed.contains(store.name())));
         }
+    }
+
+    private Drops drops(String node) {
+        return drops.computeIfAbsent(
+                node, any -> new Drops(node, topology.nodeLabel(node), taskProgress, environment.metrics().drops()));
     }
 
     private Output output(String node) {
@@ -384,6 +393,11 @@ public final class TaskBuilder {
         @Override
         public TaskProgress progress() {
             return taskProgress;
+        }
+
+        @Override
+        public Drops drops() {
+            return TaskBuilder.this.drops(node.name());
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -37,7 +39,7 @@ public final class TaskInput {
     private final OperatorContext source;
     private final Output output;
     private final TaskProgress progress;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final Punctuations punctuations;
     private final RecordFormat format;
     private final @Nullable RowTimestampExtractor extractor;
@@ -64,7 +66,7 @@ public final class TaskInput {
         this.source = source;
         this.output = source.output();
         this.progress = source.progress();
-        this.countDropped = source.dropCounter();
+        this.drops = source.drops();
         this.punctuations = source.punctuations();
         this.format = format;
         this.extractor = node.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null;
@@ -181,7 +183,7 @@ public final class TaskInput {
     public void process() {
         Row row = next;
         if (row == null) {
-            countDropped.run();
+            drops.add(format.hasChanges() ? Cause.NULL_VALUE : Cause.INVALID_TIMESTAMP, raw);
         } else if (failure != null) {
             Exception cause = failure;
             failure = null;

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
@@ -15,7 +16,7 @@ import io.splashdam.streams.engine.serde.Codec;
  */
 public final class ForeignTableJoin implements Operator {
     private final Output output;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final SubscriptionStore subscriptions;
     private final Codec<?> keySerde;
     private final Codec<?> foreignValueSerde;
@@ -23,7 +24,7 @@ public final class ForeignTableJoin implements Operator {
 
     private ForeignTableJoin(OperatorContext context, ForeignKeyJoin join) {
         this.output = context.output();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.subscriptions = new SubscriptionStore(context, join);
         this.keySerde = join.leftKeyCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
@@ -37,7 +38,7 @@ public final class ForeignTableJoin implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull() || in.isSuperseded()) {
-            countDropped.run();
+            drops.addIgnoredChange(in);
             return;
         }
         byte[] value = in.value().isNull() ? null : in.value().toArray(foreignValueSerde, bytes);

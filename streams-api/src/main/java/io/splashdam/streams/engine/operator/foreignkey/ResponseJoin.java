@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResponseJoin implements Operator {
     private final Output output;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final TableView.Lookup table;
     private final Codec<?> valueSerde;
     private final Codec<?> foreignValueSerde;
@@ -32,7 +33,7 @@ public final class ResponseJoin implements Operator {
 
     private ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
         this.output = context.output();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.table = table.open(context);
         this.valueSerde = join.leftValueCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
@@ -56,7 +57,7 @@ public final class ResponseJoin implements Operator {
             retries.end(in);
             output.forward(in.withValue(joined(in.key().get(), left.get(), response.foreignValue())));
         } else {
-            countDropped.run();
+            drops.addToMetric();
             retries.onOutdatedResponse(in);
             if (!join.isLeft() && response.foreignValue() == null) {
                 retryOrDelete(in, found);

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -11,12 +12,12 @@ import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage.Instr
 /** Stores and deletes subscriptions on the right side of the join, and forwards them. Owned by the task's thread. */
 public final class SubscriptionReceiver implements Operator {
     private final Output output;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final SubscriptionStore subscriptions;
 
     private SubscriptionReceiver(OperatorContext context, ForeignKeyJoin join) {
         this.output = context.output();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.subscriptions = new SubscriptionStore(context, join);
     }
 
@@ -32,7 +33,7 @@ public final class SubscriptionReceiver implements Operator {
         }
         boolean hasKey = !in.key().isNull();
         if (!hasKey && subscription.instruction() != Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE) {
-            countDropped.run();
+            drops.addIncomplete(in);
             return;
         }
         if (hasKey && subscription.instruction().isDeletion()) {

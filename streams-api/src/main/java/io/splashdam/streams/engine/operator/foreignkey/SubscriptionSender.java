@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
+import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SubscriptionSender implements Operator {
     private final Output output;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final int partition;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
@@ -33,7 +35,7 @@ public final class SubscriptionSender implements Operator {
     @SuppressWarnings("unchecked")
     private SubscriptionSender(OperatorContext context, ForeignKeyJoin join) {
         this.output = context.output();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.partition = context.partition();
         this.keySerde = join.leftKeyCodec(context);
         this.valueSerde = join.leftValueCodec(context);
@@ -53,7 +55,7 @@ public final class SubscriptionSender implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull() || in.isSuperseded()) {
-            countDropped.run();
+            drops.addIgnoredChange(in);
             return;
         }
         Object key = in.key().get();
@@ -81,7 +83,7 @@ public final class SubscriptionSender implements Operator {
     private void inner(Row in, boolean isThere, @Nullable Object foreignBefore, @Nullable Object foreignNow) {
         boolean wasRetried = retries.end(in);
         if (isThere && foreignNow == null) {
-            countDropped.run();
+            drops.add(Cause.NULL_FOREIGN_KEY, in);
         }
         if (foreignNow == null) {
             if (foreignBefore != null) {

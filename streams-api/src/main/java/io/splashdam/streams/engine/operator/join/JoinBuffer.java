@@ -97,6 +97,6 @@ public final class JoinBuffer implements Operator {
             // find it.
             late.addMissedWindow(timestampMs, timestampMs);
         }
-        late.finishRecord(in, false, closedUpToMs);
+        late.finishRecord(in, false, closedUpToMs, store.streamTimeMs());
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class SelfJoin implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final RawWindowStore store;
     private final JoinWindows windows;
     private final StreamStreamJoin.Joiner joiner;
@@ -38,7 +39,7 @@ public final class SelfJoin implements Operator {
             OperatorContext context, JoinBuffer.Side side, JoinWindows windows, StreamStreamJoin.Joiner joiner) {
         this.output = context.output();
         this.taskProgress = context.progress();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.store = new RawWindowStore(context.store(side.store()));
         this.windows = windows;
         this.joiner = joiner;
@@ -56,7 +57,7 @@ public final class SelfJoin implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull() || in.value().isNull()) {
-            countDropped.run();
+            drops.addIncomplete(in);
         } else {
             join(in);
         }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamStreamJoin implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final String name;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
     private final SideConfig plan;
@@ -85,7 +86,7 @@ public final class StreamStreamJoin implements Operator {
     private StreamStreamJoin(OperatorContext context, SideConfig plan) {
         this.output = context.output();
         this.taskProgress = context.progress();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.name = context.name();
         this.operatorFailureHandler = context.failureHandler();
         this.plan = plan;
@@ -116,7 +117,7 @@ public final class StreamStreamJoin implements Operator {
             time.advance(in.timestampMs());
         }
         if (in.value().isNull() || (in.key().isNull() && !plan.isOuter())) {
-            countDropped.run();
+            drops.addIncomplete(in);
         } else if (in.key().isNull()) {
             emit(in, null, in.timestampMs());
         } else {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamTableJoin implements Operator {
     private final Output output;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final TableView.Lookup table;
     private final @Nullable BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf;
     private final boolean isLeft;
@@ -39,7 +40,7 @@ public final class StreamTableJoin implements Operator {
             boolean isLeft,
             Joiner joiner) {
         this.output = context.output();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.table = table.open(context);
         this.keyOf = keyOf;
         this.isLeft = isLeft;
@@ -68,7 +69,7 @@ public final class StreamTableJoin implements Operator {
     public void process(Row in) {
         table.advance(in.timestampMs());
         if ((lookupKey(in).isNull() && !isLeft) || in.value().isNull()) {
-            countDropped.run();
+            drops.addIncomplete(in);
             return;
         }
         Field key = lookupKey(in);

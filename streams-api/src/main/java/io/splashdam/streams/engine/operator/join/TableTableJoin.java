@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableTableJoin implements Operator {
     private final Output output;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final TableView.Lookup other;
     private final Join join;
     private final boolean isLeft;
@@ -53,7 +54,7 @@ public final class TableTableJoin implements Operator {
     private TableTableJoin(
             OperatorContext context, TableView other, Join join, boolean isLeft, boolean isOldValueSent) {
         this.output = context.output();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.other = other.open(context);
         this.join = join;
         this.isLeft = isLeft;
@@ -73,7 +74,7 @@ public final class TableTableJoin implements Operator {
     public void process(Row in) {
         other.advance(in.timestampMs());
         if (in.key().isNull() || in.isSuperseded()) {
-            countDropped.run();
+            drops.addIgnoredChange(in);
             return;
         }
         TableView.Found found = other.findLatest(in.key());

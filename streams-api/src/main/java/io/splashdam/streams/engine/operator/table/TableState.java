@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.RawStore;
@@ -54,7 +56,7 @@ public final class TableState {
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final Output output;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final boolean isCaching;
     private final boolean isOldValueSent;
     private final CachedChanges cached;
@@ -71,7 +73,7 @@ public final class TableState {
         this.keySerde = context.keyCodec(store.name(), store.keySerde());
         this.valueSerde = context.valueCodec(store.name(), store.valueSerde());
         this.output = context.output();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.isCaching = context.isCaching() && store.isCached() && versions == null;
         context.declareTable(store.name(), isCaching);
         this.isOldValueSent = requirements.isOldValueRequired();
@@ -115,7 +117,7 @@ public final class TableState {
     int slot(Row in, boolean isValueNeeded) {
         streamTimeMs = Math.max(streamTimeMs, in.timestampMs());
         if (in.key().isNull() || (isValueNeeded && in.value().isNull())) {
-            countDropped.run();
+            drops.addIncomplete(in);
             return DROPPED;
         }
         Field bytes = in.key().serialized(keySerde, key);
@@ -202,7 +204,7 @@ public final class TableState {
                 cached.onDeletion(slot, in.timestampMs());
             }
         } else if (validToMs == VersionedStore.NOT_PUT) {
-            countDropped.run();
+            drops.add(Cause.LATE, in);
         } else {
             boolean isSuperseded = validToMs != VersionedStore.VALID_TO_UNDEFINED;
             output.forward(new Row(in.key(), next, old, timestampMs, in.headers(), in.origin(), isSuperseded));

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.RawSessionStore;
 import io.splashdam.state.SlotList;
 import io.splashdam.streams.engine.operator.Field;
@@ -34,7 +35,7 @@ public final class SessionAggregate implements Operator {
     private final Folds folds;
     private final LateRecords late;
     private final TaskProgress taskProgress;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final @Nullable ClosedSessionEmitter closed;
     private final SlotList slots = new SlotList();
     private final List<ExistingSession> found = new ArrayList<>();
@@ -75,7 +76,7 @@ public final class SessionAggregate implements Operator {
         this.folds = folds;
         this.late = LateRecords.of(context, changes.isLateForwarded());
         this.taskProgress = context.progress();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
         }
@@ -107,7 +108,7 @@ public final class SessionAggregate implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull()) {
-            countDropped.run();
+            drops.addIncomplete(in);
             return;
         }
         restoreTime();
@@ -139,9 +140,10 @@ public final class SessionAggregate implements Operator {
         }
         if (endMs < closedBeforeMs || table.store().hasDeleted(endMs)) {
             late.addMissedWindow(startMs, endMs);
-            late.finishRecord(in, false, closedBeforeMs);
+            late.finishRecord(in, false, closedBeforeMs, streamTimeMs);
             return;
         }
+        late.finishRecord(in, true, closedBeforeMs, streamTimeMs);
         List<ExistingSession> merged = startMs != timestampMs || endMs != timestampMs ? found : List.of();
         for (ExistingSession session : merged) {
             remove(keyBytes, session, in);

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.SlotList;
@@ -36,7 +37,7 @@ public final class SlidingAggregate implements Operator {
     private final WindowedTable table;
     private final RawWindowStore store;
     private final TaskProgress taskProgress;
-    private final Runnable countDropped;
+    private final Drops drops;
     private final LateRecords late;
     private final WindowAggregate.Folding folding;
     private final long differenceMs;
@@ -69,7 +70,7 @@ public final class SlidingAggregate implements Operator {
                 context, spec, keys, Codecs.timeWindowed(keys, windows.timeDifferenceMs()), valueSerde, changes);
         this.store = new RawWindowStore(table.store());
         this.taskProgress = context.progress();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.late = LateRecords.of(context, changes.isLateForwarded());
         this.folding = folding;
         this.differenceMs = windows.timeDifferenceMs();
@@ -106,7 +107,7 @@ public final class SlidingAggregate implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull() || in.value().isNull()) {
-            countDropped.run();
+            drops.addIncomplete(in);
             return;
         }
         restoreTime();
@@ -124,7 +125,7 @@ public final class SlidingAggregate implements Operator {
         if (timestampMs + 1 + differenceMs <= closedBeforeMs
                 || table.store().hasDeleted(Math.max(0, timestampMs - differenceMs))) {
             late.addMissedWindow(timestampMs - differenceMs, timestampMs);
-            late.finishRecord(in, false, closedBeforeMs);
+            late.finishRecord(in, false, closedBeforeMs, streamTimeMs);
             return;
         }
         keyBytes = Objects.requireNonNull(table.key(in).copyOfBytes());
@@ -135,7 +136,7 @@ public final class SlidingAggregate implements Operator {
         } else {
             processUsual(in);
         }
-        late.finishRecord(in, isTaken, closedBeforeMs);
+        late.finishRecord(in, isTaken, closedBeforeMs, streamTimeMs);
     }
 
     private void find(long fromMs) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.Field;
@@ -30,7 +31,7 @@ public final class WindowAggregate implements Operator {
     private final WindowedTable table;
     private final WindowSlots slots;
     private final TaskProgress taskProgress;
-    private final Runnable countDropped;
+    private final Drops drops;
 
     /** Null if the records are counted, for which neither keys nor values are deserialized. */
     private final @Nullable Folding folding;
@@ -60,7 +61,7 @@ public final class WindowAggregate implements Operator {
                 new WindowedTable(context, store, keys, Codecs.timeWindowed(keys, windows.size()), values, changes);
         RawWindowStore windowed = new RawWindowStore(table.store());
         this.taskProgress = context.progress();
-        this.countDropped = context.dropCounter();
+        this.drops = context.drops();
         this.slots = new WindowSlots(
                 windows, windowed, table, taskProgress, LateRecords.of(context, changes.isLateForwarded()));
         this.closed = table.isOnClose() ? new ClosedWindowEmitter(windowed, table, (TimeWindows) windows) : null;
@@ -104,7 +105,7 @@ public final class WindowAggregate implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull()) {
-            countDropped.run();
+            drops.addIncomplete(in);
             return;
         }
         slots.advance(in);

@@ -153,7 +153,7 @@ final class WindowSlots {
         } else if (timestampMs >= startMs) {
             add(key, startMs);
         }
-        late.finishRecord(in, count > 0, closedUpToMs());
+        late.finishRecord(in, count > 0, closedUpToMs(), streamTimeMs);
         store.entries().load();
         return count;
     }

@@ -1,0 +1,71 @@
+package io.splashdam.streams;
+
+import java.util.Locale;
+
+/**
+ * Counts the records that one operator has dropped for one cause. Kafka Streams does not have this class.
+ *
+ * @param operator the name of the node, as in the description of the topology
+ * @param label how messages name the operator: with the call that has added it
+ * @param firstExample the position and the timestamp of the first such record, without its key and value
+ */
+public record DroppedRecords(String operator, String label, Cause cause, long count, String firstExample) {
+    /** The reasons for which a record does not reach the results. */
+    public enum Cause {
+        /** All windows of the record were closed, or it was older than the history of a versioned store. */
+        LATE("arrived too late", "Use a longer grace period, or save such records with withLateRecords"),
+
+        /** The record was in time for its own partition, but a partition that is ahead had closed its windows. */
+        LATE_PARTITION_BEHIND(
+                "arrived too late because another partition is ahead",
+                "Watermarks wait for all partitions: read the topic with"
+                        + " Consumed.withWatermarks(Watermarks.outOfOrderness(Duration.ZERO))"),
+
+        /** Some of the record's overlapping windows were closed. The others contain it. */
+        LATE_FOR_SOME_WINDOWS("arrived too late for some of their windows", "Use a longer grace period, or watermarks"),
+
+        /** The operator requires a key. */
+        NULL_KEY("had no key", "Give them one with selectKey, or remove them with filter"),
+
+        /** The operator requires a value. */
+        NULL_VALUE("had no value", "Give them one with mapValues, or remove them with filter"),
+
+        /** An inner join by foreign key got none for a row. */
+        NULL_FOREIGN_KEY("had no foreign key", "leftJoin keeps such rows"),
+
+        /** The timestamp extractor returned a negative timestamp. */
+        INVALID_TIMESTAMP("had no valid timestamp", "Check the timestamp extractor"),
+
+        /** An exception handler continued without a dead letter. */
+        HANDLER("were skipped by an exception handler", "Set errors.dead.letter.queue.topic.name to keep them"),
+
+        /** An exception handler or {@code retry} has written the record as a dead letter. */
+        DEAD_LETTER("became dead letters", "Their headers contain the exceptions");
+
+        private final String reason;
+        private final String remedy;
+
+        Cause(String reason, String remedy) {
+            this.reason = reason;
+            this.remedy = remedy;
+        }
+
+        /** Returns the name in lower case, as in metrics. */
+        public String id() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Returns a line with the operator, the count, the cause, the first example and a remedy. */
+    @Override
+    public String toString() {
+        return String.format(
+                Locale.ROOT,
+                "Operator %s has dropped records that %s: %,d so far. The first: %s. %s",
+                label,
+                cause.reason,
+                count,
+                firstExample,
+                cause.remedy);
+    }
+}

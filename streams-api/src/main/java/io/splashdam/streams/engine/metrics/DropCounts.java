@@ -1,0 +1,88 @@
+package io.splashdam.streams.engine.metrics;
+
+import io.splashdam.streams.DroppedRecords;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+
+/**
+ * Counts the records that an instance has dropped, by operator and cause. The counts outlast its tasks and threads.
+ * Thread-safe.
+ */
+public final class DropCounts {
+    private static final long REPORT_INTERVAL_MS = 10_000;
+
+    private final List<Entry> entries = new CopyOnWriteArrayList<>();
+
+    private static final class Entry {
+        final DroppedRecords first;
+        final LongAdder count = new LongAdder();
+        long reportedCount;
+        long reportedMs;
+
+        Entry(DroppedRecords first) {
+            this.first = first;
+        }
+
+        DroppedRecords current() {
+            return new DroppedRecords(
+                    first.operator(), first.label(), first.cause(), count.sum(), first.firstExample());
+        }
+    }
+
+    /** Returns the action that counts a record. The example is used only if no task has asked for this action before. */
+    public synchronized Runnable counter(
+            String operator, String label, DroppedRecords.Cause cause, Supplier<String> example) {
+        for (Entry entry : entries) {
+            if (entry.first.operator().equals(operator) && entry.first.cause() == cause) {
+                return entry.count::increment;
+            }
+        }
+        Entry added = new Entry(new DroppedRecords(operator, label, cause, 0, example.get()));
+        entries.add(added);
+        return added.count::increment;
+    }
+
+    /** Returns the counts in the order of their first records. Does not wait. */
+    public List<DroppedRecords> all() {
+        return entries.stream()
+                .map(Entry::current)
+                .filter(dropped -> dropped.count() > 0)
+                .toList();
+    }
+
+    /**
+     * Returns the counts that have grown since they were last returned: new ones at once, and others at most every ten
+     * seconds.
+     *
+     * @param isLast true to return all that have grown
+     */
+    public List<DroppedRecords> takeUnreported(long nowMs, boolean isLast) {
+        if (entries.isEmpty()) {
+            return List.of();
+        }
+        List<DroppedRecords> due = new ArrayList<>();
+        // All stream threads call this method, and each count is to be reported by one of them.
+        synchronized (this) {
+            for (Entry entry : entries) {
+                boolean isDue =
+                        isLast || entry.reportedCount == 0 || Math.abs(nowMs - entry.reportedMs) >= REPORT_INTERVAL_MS;
+                if (isDue && entry.count.sum() > entry.reportedCount) {
+                    DroppedRecords current = entry.current();
+                    due.add(current);
+                    entry.reportedCount = current.count();
+                    entry.reportedMs = nowMs;
+                }
+            }
+        }
+        return due;
+    }
+
+    /** Returns a time, in milliseconds since 1970, as examples show it. */
+    public static String time(long timeMs) {
+        return Instant.ofEpochMilli(timeMs).toString();
+    }
+}

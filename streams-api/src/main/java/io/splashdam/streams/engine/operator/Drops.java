@@ -1,0 +1,78 @@
+package io.splashdam.streams.engine.operator;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.engine.metrics.DropCounts;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the records that one operator of a task drops: in the metric {@code dropped-records} of Kafka Streams, and by
+ * cause for the application.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class Drops {
+    private final String node;
+    private final String label;
+    private final TaskProgress progress;
+    private final DropCounts counts;
+    private final Map<Cause, Runnable> counters = new EnumMap<>(Cause.class);
+
+    /** Creates the counters of a node, which messages name with {@code label}. */
+    public Drops(String node, String label, TaskProgress progress, DropCounts counts) {
+        this.node = node;
+        this.label = label;
+        this.progress = progress;
+        this.counts = counts;
+    }
+
+    /** Counts a dropped record. */
+    public void add(Cause cause, Row in) {
+        addToMetric();
+        report(cause, in.origin(), in.timestampMs(), () -> "");
+    }
+
+    /** Counts a record that lacks the key or the value that the operator requires. */
+    public void addIncomplete(Row in) {
+        add(!in.key().isNull() && in.value().isNull() ? Cause.NULL_VALUE : Cause.NULL_KEY, in);
+    }
+
+    /** Counts a change of a table that has no key, or that a later version has superseded. The latter loses nothing. */
+    public void addIgnoredChange(Row in) {
+        if (in.key().isNull()) {
+            add(Cause.NULL_KEY, in);
+        } else {
+            addToMetric();
+        }
+    }
+
+    /** Counts only in the metric of Kafka Streams, which also includes events that lose no record. */
+    public void addToMetric() {
+        progress.countDropped();
+    }
+
+    /**
+     * Counts a dropped record only for the application.
+     *
+     * @param details returns what follows the position in the example; called for the first record only
+     */
+    public void report(Cause cause, @Nullable Origin origin, long timestampMs, Supplier<String> details) {
+        Runnable counter = counters.get(cause);
+        if (counter == null) {
+            counter = counts.counter(node, label, cause, () -> position(origin, timestampMs) + details.get());
+            counters.put(cause, counter);
+        }
+        counter.run();
+    }
+
+    private static String position(@Nullable Origin origin, long timestampMs) {
+        TopicPartition read = origin == null ? null : origin.read();
+        String place = origin == null || read == null
+                ? "a record without an offset"
+                : "topic " + read.topic() + ", partition " + read.partition() + ", offset " + origin.readOffset();
+        return timestampMs < 0 ? place : place + ", timestamp " + DropCounts.time(timestampMs);
+    }
+}
