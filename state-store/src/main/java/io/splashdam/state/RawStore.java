@@ -552,6 +552,19 @@ public final class RawStore {
         return backend.property(index, name);
     }
 
+    /**
+     * Returns a rough number of entries without reading them: those in the backend or those that are not written yet,
+     * whichever are more. May be called by any thread, unless the store is {@link #external}.
+     */
+    public long roughCount() {
+        return Math.max(backend.approximateCount(index), cache.unwrittenCount());
+    }
+
+    /** Returns the size of the changed and recently used entries on the heap. May be called by any thread. */
+    public long cacheBytes() {
+        return cache.sizeBytes();
+    }
+
     /** Returns the number of keys that have changed since the last commit. */
     public int dirtyCount() {
         return cache.dirtyCount();

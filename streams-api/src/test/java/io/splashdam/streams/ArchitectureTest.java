@@ -53,10 +53,11 @@ class ArchitectureTest {
 
     /** The layers outside of the API from top to bottom. A package may depend on the packages of lower layers only. */
     private static final List<Set<String>> LAYERS = List.of(
+            Set.of("embedded"),
             Set.of("http"),
             Set.of("engine.app", "engine.testing"),
             Set.of("engine.changes"),
-            Set.of("embedded", "engine.settings"),
+            Set.of("engine.settings"),
             Set.of("engine.kafka"),
             Set.of("engine.runtime"),
             Set.of("engine.assignment", "engine.dsl"),

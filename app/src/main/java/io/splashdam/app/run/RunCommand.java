@@ -101,7 +101,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--http",
             paramLabel = "[HOST:]PORT",
-            description = "Make the stores available as JSON: curl 127.0.0.1:PORT/stores/counts/river")
+            description = "Serve /health, /ready, /metrics, /topology and the stores: curl 127.0.0.1:PORT/stores/counts/river")
     @Nullable
     String http;
 

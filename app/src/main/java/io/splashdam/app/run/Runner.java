@@ -2,6 +2,8 @@ package io.splashdam.app.run;
 
 import java.nio.file.Files;
 import io.splashdam.streams.DroppedRecords;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.connect.pipeline.PipelineApplication;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.connect.pipeline.Pipeline;
@@ -33,6 +35,7 @@ import org.slf4j.LoggerFactory;
 /** Runs a pipeline until it ends, fails, or gets SIGTERM. Owned by the main thread, except for {@link #stop}. */
 final class Runner {
     private static final Logger log = LoggerFactory.getLogger(Runner.class);
+    private static final String LOGIN_REQUIRED = "state.server.login.required";
     private static final long START_CHECK_MS = 5;
     private static final long END_CHECK_MS = 20;
     private static final long CHECK_MS = 200;
@@ -111,6 +114,7 @@ final class Runner {
         if (definition.parts().applications().isEmpty()) {
             definition.settings().shared().keySet().stream()
                     .filter(key -> !key.equals("application.id") && !key.equals("state.dir"))
+                    .filter(key -> !key.equals(LOGIN_REQUIRED))
                     .filter(key -> !definition.clientSettings().containsKey(key))
                     .forEach(key -> log.warn(
                             "{} has no effect without an application; the settings of a connector begin with"
@@ -144,8 +148,7 @@ final class Runner {
         pipeline.connectors().onFailure(this::onFailure);
         String http = definition.settings().http();
         try (pipeline;
-                @Nullable StateServer server =
-                        http == null || pipeline.apps().isEmpty() ? null : StateServer.start(pipeline.app(), http)) {
+                @Nullable StateServer server = http == null ? null : serve(pipeline, logClient, http)) {
             pipeline.startHeld();
             if (awaitOpen(pipeline)) {
                 pipeline.release();
@@ -157,6 +160,29 @@ final class Runner {
         throwFailure(pipeline);
         printDropped(pipeline.apps());
         print(progress.summary(pipeline.status(), System.nanoTime()));
+    }
+
+    /** The logins of the server are checked with the settings of the first application. */
+    private StateServer serve(Pipeline pipeline, LogClient logClient, String address) {
+        List<PipelineApplication> applications = definition.parts().applications();
+        StreamsConfig config = applications.isEmpty()
+                ? StreamsConfig.of(definition.parts().id())
+                        .with(LOGIN_REQUIRED, definition.settings().shared().getOrDefault(LOGIN_REQUIRED, "true"))
+                : applications.get(0).config();
+        LogClient connection =
+                logClient.withSettings(applications.isEmpty() ? definition.clientSettings() : config.originals());
+        StateServer server = StateServer.start(
+                applications.size() > 1 ? config.with("application.id", definition.parts().id()) : config,
+                connection,
+                address);
+        try {
+            pipeline.apps().forEach(server::add);
+        } catch (RuntimeException e) {
+            server.close();
+            throw e;
+        }
+        pipeline.connectors().showOn(server.site());
+        return server;
     }
 
     /** Waits without a limit, because a restore can take long. The log shows its progress. */

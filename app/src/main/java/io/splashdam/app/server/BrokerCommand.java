@@ -1,5 +1,6 @@
 package io.splashdam.app.server;
 
+import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.ControlPlaneFactory;
@@ -275,9 +276,9 @@ public final class BrokerCommand implements Callable<Integer> {
         }
     }
 
-    private void printReady(List<Listener> listeners, @Nullable Listener atConsole, Path data) {
-        String pages = atConsole == null ? "" : " console=http://" + address(atConsole);
-        String kafka = listeners.stream().map(BrokerCommand::address).collect(Collectors.joining(","));
+    private void printReady(List<Listener> listeners, ConsoleFactory.@Nullable Server atConsole, Path data) {
+        String pages = atConsole == null ? "" : " console=http://" + address(atConsole.host(), atConsole.port());
+        String kafka = listeners.stream().map(listener -> address(listener.host(), listener.port())).collect(Collectors.joining(","));
         printReady("kafka=" + kafka + pages, data);
     }
 
@@ -287,9 +288,8 @@ public final class BrokerCommand implements Callable<Integer> {
         terminal.out().flush();
     }
 
-    private static String address(Listener listener) {
-        String host = listener.host().indexOf(':') >= 0 ? "[" + listener.host() + "]" : listener.host();
-        return host + ":" + listener.port();
+    private static String address(String host, int port) {
+        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
     }
 
     /**

@@ -1,5 +1,8 @@
 package io.splashdam.connect.runtime;
 
+import java.util.ArrayList;
+import io.splashdam.broker.console.Site;
+import io.splashdam.streams.http.ConsoleHost;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SourceConnector;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -38,6 +41,8 @@ public final class ConnectRunner implements AutoCloseable {
     /** By name. Guarded by {@code this}. */
     private final Map<String, ConnectorTask> tasks = new LinkedHashMap<>();
 
+    private final List<Site> sites = new ArrayList<>();
+    private final List<Runnable> leaveSites = new ArrayList<>();
     private Consumer<ConnectorStatus> failureListener = status -> {};
     private boolean isHeld;
 
@@ -49,6 +54,17 @@ public final class ConnectRunner implements AutoCloseable {
     public ConnectRunner(String applicationId, LogClient logClient) {
         this.applicationId = applicationId;
         this.logClient = logClient;
+        if (logClient.host() instanceof ConsoleHost host) {
+            sites.add(host.site());
+        }
+    }
+
+    /**
+     * Shows the connectors that are started later on an HTTP server, until this runner is closed. The console of an
+     * embedded broker shows them without this call.
+     */
+    public synchronized void showOn(Site site) {
+        sites.add(site);
     }
 
     /**
@@ -106,6 +122,7 @@ public final class ConnectRunner implements AutoCloseable {
                     "connector " + task.name + ": there is already a connector of this name; expected a unique name");
         }
         task.setHeld(isHeld);
+        sites.forEach(site -> leaveSites.add(site.addConnector(new ShownConnector(applicationId, task))));
         task.start(failureListener);
     }
 
@@ -187,6 +204,7 @@ public final class ConnectRunner implements AutoCloseable {
         List<ConnectorTask> all;
         synchronized (this) {
             all = List.copyOf(tasks.values());
+            leaveSites.forEach(Runnable::run);
         }
         all.forEach(ConnectorTask::stop);
         try {

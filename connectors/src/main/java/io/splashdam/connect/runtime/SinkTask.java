@@ -1,5 +1,6 @@
 package io.splashdam.connect.runtime;
 
+import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RejectedRecords;
 import io.splashdam.connect.RetriableFailure;
@@ -46,6 +47,7 @@ final class SinkTask extends ConnectorTask {
     private final SinkConnector connector;
     private final LogClient logClient;
     private final DeadLetters deadLetters;
+    private final InputLags lags = new InputLags();
     private final List<SinkRecord> pendingRecords = new ArrayList<>();
     private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
     private @Nullable OutputTransaction transaction;
@@ -85,6 +87,11 @@ final class SinkTask extends ConnectorTask {
         return new EndOffsetCheck(group, topics, logClient).isCommitted();
     }
 
+    /** Returns {@link InputLags#measure}, which is empty until the sink has been opened. Called by any thread. */
+    Map<TopicPartition, InputLags.Lag> lags(long timeoutMs) {
+        return lags.measure(logClient::logEndOffsets, timeoutMs);
+    }
+
     @Override
     @Nullable
     Election joinElection() {
@@ -113,7 +120,9 @@ final class SinkTask extends ConnectorTask {
         RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
         recordSource = source;
         for (TopicPartition partition : partitions) {
-            source.assign(partition, checked.start(partition, positions));
+            long start = checked.start(partition, positions);
+            source.assign(partition, start);
+            lags.advance(partition, start, InputLags.UNKNOWN_TIME);
             Long known = positions.get(partition);
             if (known != null && known > committed.getOrDefault(partition, -1L)) {
                 // The process was killed after the target had committed, but before the group had: commit the target's
@@ -191,6 +200,9 @@ final class SinkTask extends ConnectorTask {
 
     private void addPending(SourceBatch batch) throws IOException {
         RecordBatch rows = batch.records();
+        if (rows.count() > 0 && !nextOffsets.containsKey(batch.partition())) {
+            lags.advance(batch.partition(), batch.baseOffset() + rows.origin(0), rows.timestampMs(0));
+        }
         String topicId = topicIds.getOrDefault(batch.partition().topic(), "");
         for (int row = 0; row < rows.count(); row++) {
             SinkRecord record = new SinkRecord(
@@ -245,6 +257,7 @@ final class SinkTask extends ConnectorTask {
             }
         }
         open(progress).commit(next, commit);
+        next.forEach((partition, offset) -> lags.advance(partition, offset, InputLags.UNKNOWN_TIME));
         records.add(left.size());
         clearPending();
         onCommitted();

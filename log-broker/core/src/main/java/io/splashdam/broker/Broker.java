@@ -1,5 +1,7 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.console.Site;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -318,8 +320,13 @@ public final class Broker implements AutoCloseable {
         return monitoring.metrics();
     }
 
+    /** Returns what the console shows. Applications and connectors in this process add themselves. */
+    public Site site() {
+        return monitoring.site();
+    }
+
     /** Returns the HTTP listener for health checks and metrics, or null if {@code console.listener} is not set. */
-    public ListenerFactory.@Nullable Listener console() {
+    public ConsoleFactory.@Nullable Server console() {
         return monitoring.console();
     }
 

@@ -1,5 +1,8 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.console.Site;
+import java.net.InetSocketAddress;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.HttpUsers;
@@ -43,20 +46,22 @@ final class BrokerMonitoring {
     private final long startedMs;
     private final BrokerStatus status = new BrokerStatus();
     private final Metrics metrics;
+    private final Site site;
     private final TopicMetrics topics = new TopicMetrics();
     private final GroupMetrics groups;
     private final Supplier<ClusterImage> image;
     private final Partitions partitions;
-    private ListenerFactory.@Nullable Listener console;
+    private ConsoleFactory.@Nullable Server console;
 
     private BrokerMonitoring(
-            BrokerConfig config, InstantSource clock, Partitions partitions, Supplier<ClusterImage> image) {
+            BrokerConfig config, HttpUsers users, InstantSource clock, Partitions partitions, Supplier<ClusterImage> image) {
         this.config = config;
         this.clock = clock;
         this.startedMs = clock.millis();
         this.partitions = partitions;
         this.image = image;
         this.metrics = new Metrics(config.console().maxSeries());
+        this.site = Site.ofBroker(users, metrics, status::health);
         this.groups = new GroupMetrics(partitions, image, System::nanoTime);
         metrics.add(new StatusMetrics(status));
         metrics.add(new ProcessMetrics());
@@ -75,13 +80,11 @@ final class BrokerMonitoring {
             Supplier<ClusterImage> image,
             Deque<AutoCloseable> toClose)
             throws IOException {
-        BrokerMonitoring brokerMonitoring = new BrokerMonitoring(config, clock, partitions, image);
+        BrokerMonitoring brokerMonitoring = new BrokerMonitoring(config, users, clock, partitions, image);
         Endpoint at = config.console().listen();
         if (at != null) {
-            ConsoleFactory factory =
-                    Broker.loadService(ConsoleFactory.class, "open the console on " + at.host() + ":" + at.port());
-            ListenerFactory.Listener opened =
-                    factory.open(config.console(), users, brokerMonitoring.status, brokerMonitoring.metrics);
+            var address = new InetSocketAddress(at.host().isEmpty() ? "0.0.0.0" : at.host(), at.port());
+            ConsoleFactory.Server opened = brokerMonitoring.site.serve(address, config.console(), null);
             toClose.push(opened);
             brokerMonitoring.console = opened;
         }
@@ -163,7 +166,7 @@ final class BrokerMonitoring {
     void onReady() {
         status.setPhase(BrokerStatus.Phase.READY);
         EventLine line = EventLine.of("ready").with("ms", clock.millis() - startedMs);
-        ListenerFactory.Listener served = console;
+        ConsoleFactory.Server served = console;
         if (served != null) {
             line.with("console", "http://" + served.host() + ":" + served.port());
         }
@@ -189,6 +192,10 @@ final class BrokerMonitoring {
         return metrics;
     }
 
+    Site site() {
+        return site;
+    }
+
     TopicMetrics topics() {
         return topics;
     }
@@ -197,7 +204,7 @@ final class BrokerMonitoring {
         return groups;
     }
 
-    ListenerFactory.@Nullable Listener console() {
+    ConsoleFactory.@Nullable Server console() {
         return console;
     }
 }

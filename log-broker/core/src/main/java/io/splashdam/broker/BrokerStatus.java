@@ -1,5 +1,7 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.console.Health;
+import java.util.Map;
 import io.splashdam.broker.Problem.Kind;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
@@ -129,6 +131,17 @@ public final class BrokerStatus {
                     "writing the segments of " + failed.get(0) + others
                             + " to the disk failed; check the disk, then restart the broker"));
         }
+    }
+
+    Health health() {
+        List<Problem> problems = problems();
+        Phase now = phase;
+        return new Health(
+                now.toString(),
+                problems.stream().anyMatch(Problem::needsRestart),
+                now == Phase.READY && problems.isEmpty(),
+                problems.stream().map(Problem::toString).toList(),
+                Map.of());
     }
 
     /** Returns false if the broker has a problem that only a restart can solve. Used by liveness checks. */

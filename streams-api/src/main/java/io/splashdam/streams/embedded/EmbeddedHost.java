@@ -1,5 +1,9 @@
 package io.splashdam.streams.embedded;
 
+import io.splashdam.broker.console.Site;
+import io.splashdam.broker.console.ConsoleFactory;
+import java.net.InetSocketAddress;
+import io.splashdam.streams.http.ConsoleHost;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.streams.engine.runtime.HostBroker;
@@ -7,7 +11,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts an embedded broker to the engine, which must not depend on its classes. */
-record EmbeddedHost(Splashdam splashdam) implements HostBroker {
+record EmbeddedHost(Splashdam splashdam) implements HostBroker, ConsoleHost {
     @Override
     public int nodeId() {
         return splashdam.client().cluster().nodeId();
@@ -21,6 +25,17 @@ record EmbeddedHost(Splashdam splashdam) implements HostBroker {
     @Override
     public HttpUsers readersOf(String group) {
         return splashdam.client().readersOf(group);
+    }
+
+    @Override
+    public Site site() {
+        return splashdam.broker().site();
+    }
+
+    @Override
+    public @Nullable InetSocketAddress consoleAddress() {
+        ConsoleFactory.Server console = splashdam.broker().console();
+        return console == null ? null : new InetSocketAddress(console.host(), console.port());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.splashdam.streams.http;
 
+import io.splashdam.broker.console.Page;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StandardCodecs;
@@ -45,7 +46,7 @@ final class Keys {
             return bytes;
         } catch (RuntimeException e) {
             throw new QueryFailure(
-                    QueryResponse.BAD_REQUEST,
+                    Page.BAD_REQUEST,
                     "Key " + text + " is not valid: the keys of the store have the type " + serde.name() + " ("
                             + e.getMessage() + ")");
         }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.http;
 
+import io.splashdam.broker.console.Page;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -24,7 +25,7 @@ final class Parameters {
             String name = decoded(equals < 0 ? each : each.substring(0, equals));
             if (!known.contains(name)) {
                 throw new QueryFailure(
-                        QueryResponse.BAD_REQUEST, "Unknown parameter " + name + ". Expected one of " + known);
+                        Page.BAD_REQUEST, "Unknown parameter " + name + ". Expected one of " + known);
             }
             values.put(name, equals < 0 ? "" : decoded(each.substring(equals + 1)));
         }
@@ -52,7 +53,7 @@ final class Parameters {
         } catch (NumberFormatException e) {
             // The exception below reports it.
         }
-        throw new QueryFailure(QueryResponse.BAD_REQUEST, name + "=" + text + ": expected a number from 1 to " + max);
+        throw new QueryFailure(Page.BAD_REQUEST, name + "=" + text + ": expected a number from 1 to " + max);
     }
 
     /** Returns a time in milliseconds since 1970. The parameter can also have the form {@code 2026-01-31T12:00:00Z}. */
@@ -67,7 +68,7 @@ final class Parameters {
                     : Instant.parse(text).toEpochMilli();
         } catch (DateTimeParseException | ArithmeticException e) {
             throw new QueryFailure(
-                    QueryResponse.BAD_REQUEST,
+                    Page.BAD_REQUEST,
                     name + "=" + text + ": expected milliseconds since 1970, or a time like 2026-01-31T12:00:00Z");
         }
     }

@@ -1,17 +1,15 @@
 package io.splashdam.streams.http;
 
 
+import io.splashdam.broker.console.Request;
+import io.splashdam.broker.console.Page;
 import io.splashdam.state.StorePage;
-import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.AppQueries;
 import io.splashdam.streams.engine.app.AskedStore;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StoreOwner;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.picture.TopologyPicture;
-import java.net.URI;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,23 +18,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/** Processes the requests of {@link StateServer}. Thread-safe. */
+/** Creates the pages of an application: its description, topology and stores. Thread-safe. */
 final class RequestRouter {
     static final int DEFAULT_ROWS = 100;
     static final int MAX_ROWS = 10_000;
 
     private static final List<String> ADDRESSES = List.of("/", "/topology", "/stores/STORE", "/stores/STORE/KEY");
 
-    private final KafkaStreams streams;
     private final Lifecycle app;
-    private final String scheme;
 
-    RequestRouter(KafkaStreams streams, String scheme) {
-        this.scheme = scheme;
-        this.streams = streams;
-        this.app = streams.internals();
+    RequestRouter(Lifecycle app) {
+        this.app = app;
     }
 
     /**
@@ -44,28 +37,41 @@ final class RequestRouter {
      *
      * @throws QueryFailure if the request is invalid or cannot be processed at present
      */
-    QueryResponse get(URI address) {
-        String[] path = address.getRawPath().substring(1).split("/", -1);
-        String query = address.getRawQuery();
-        if (path.length == 1 && path[0].isEmpty()) {
-            return QueryResponse.json(QueryResponse.OK, application());
+    Page get(List<String> path, Request request) {
+        if (path.isEmpty() || path.equals(List.of(""))) {
+            return ResponseJson.page(application());
         }
-        if (path.length == 1 && path[0].equals("topology")) {
-            return topology(new Parameters(query, Set.of("format")));
+        if (path.equals(List.of("topology"))) {
+            return topology(new Parameters(request.uri().getRawQuery(), Set.of("format")));
         }
-        if (path.length == 2 && path[0].equals("stores")) {
-            return rows(decoded(path[1]), query);
-        }
-        if (path.length == 3 && path[0].equals("stores")) {
-            return key(decoded(path[1]), decoded(path[2]), address);
+        if (path.get(0).equals("stores") && (path.size() == 2 || path.size() == 3)) {
+            AskedStore store = store(path.get(1));
+            String active = app.started().activeServer();
+            if (active != null && !isGlobal(store)) {
+                return redirectFromStandby(active, request);
+            }
+            return path.size() == 2 ? rows(store, request) : key(store, path.get(2), request);
         }
         throw new QueryFailure(
-                QueryResponse.NOT_FOUND,
-                "There is no resource at " + address.getRawPath() + ". Expected one of " + ADDRESSES);
+                Page.NOT_FOUND,
+                "There is no resource at " + request.uri().getRawPath() + ". Expected one of " + ADDRESSES);
     }
 
-    private static String decoded(String segment) {
-        return URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8);
+    /** Every instance has the global stores. */
+    private boolean isGlobal(AskedStore store) {
+        return app.topology().globals().stream()
+                .flatMap(part -> part.stores().stream())
+                .anyMatch(spec -> spec.name().equals(store.name()));
+    }
+
+    private static Page redirectFromStandby(String active, Request request) {
+        if (active.isEmpty()) {
+            throw new QueryFailure(
+                    Page.UNAVAILABLE,
+                    "This instance is a standby, and the address of the active one is unknown. Try again later,"
+                            + " or set application.server for each instance");
+        }
+        return Page.redirect(request.on(active));
     }
 
     private Map<String, Object> application() {
@@ -73,46 +79,49 @@ final class RequestRouter {
         content.put("application.id", app.context().settings().applicationId());
         content.put("state", app.state().toString());
         content.put("stores", new TreeSet<>(app.topology().storeNames()));
-        content.put("droppedRecords", streams.droppedRecords());
+        content.put("droppedRecords", app.context().metrics().drops().all());
+        content.put("problems", ShownApplication.problems(app));
         return content;
     }
 
-    private QueryResponse topology(Parameters parameters) {
+    private Page topology(Parameters parameters) {
         String format = parameters.text("format");
         return switch (format == null ? "svg" : format) {
             case "svg" ->
-                QueryResponse.text(
+                Page.of(
                         "image/svg+xml", TopologyPicture.of(app.topology()).toSvg());
             case "mermaid" ->
-                QueryResponse.text(
+                Page.of(
                         "text/plain", TopologyPicture.of(app.topology()).toMermaid());
             case "text" ->
-                QueryResponse.text("text/plain", app.topology().describe().toString());
+                Page.of("text/plain", app.topology().describe().toString());
             default ->
                 throw new QueryFailure(
-                        QueryResponse.BAD_REQUEST, "format=" + format + ": expected svg, mermaid or text");
+                        Page.BAD_REQUEST, "format=" + format + ": expected svg, mermaid or text");
         };
     }
 
     private AskedStore store(String name) {
         if (!app.topology().storeNames().contains(name)) {
             throw new QueryFailure(
-                    QueryResponse.NOT_FOUND,
+                    Page.NOT_FOUND,
                     "There is no store " + name + ". The stores are "
                             + new TreeSet<>(app.topology().storeNames()));
         }
         if (!app.state().isRunningOrRebalancing()) {
             throw new QueryFailure(
-                    QueryResponse.UNAVAILABLE,
+                    Page.UNAVAILABLE,
                     "The application is in the state " + app.state()
                             + ". Its stores can be queried only while it is running");
         }
         return new AppQueries(app).asked(name);
     }
 
-    private QueryResponse rows(String name, @Nullable String query) {
-        Parameters parameters = new Parameters(query, Set.of("from", "to", "fromTime", "toTime", "limit", "next"));
-        AskedStore store = store(name);
+    private Page rows(AskedStore store, Request request) {
+        Parameters parameters = new Parameters(request.uri().getRawQuery(), Set.of("from", "to", "fromTime", "toTime", "limit", "next"));
+        if (IntStream.range(0, store.owner().partitions()).noneMatch(store.owner()::has)) {
+            return redirect(store, 0, request);
+        }
         String from = parameters.text("from");
         String to = parameters.text("to");
         StorePage.Query wanted = new StorePage.Query(
@@ -125,36 +134,35 @@ final class RequestRouter {
                 Rows.read(store, wanted, parameters.text("next"), parameters.number("limit", DEFAULT_ROWS, MAX_ROWS)));
     }
 
-    private QueryResponse key(String name, String text, URI address) {
-        Parameters parameters = new Parameters(address.getRawQuery(), Set.of("fromTime", "toTime", "limit"));
-        AskedStore store = store(name);
+    private Page key(AskedStore store, String text, Request request) {
+        Parameters parameters = new Parameters(request.uri().getRawQuery(), Set.of("fromTime", "toTime", "limit"));
         byte[] key = Keys.bytes(store.key(), text);
         StorePage.Query query = new StorePage.Query(
                 key, key, parameters.timeMs("fromTime", 0), parameters.timeMs("toTime", Long.MAX_VALUE));
         int partition =
                 PartitionHash.partition(key, 0, key.length, store.owner().partitions());
         if (!store.owner().has(partition)) {
-            return redirect(store, partition, address);
+            return redirect(store, partition, request);
         }
         Rows found = Rows.ofKey(store, partition, query, parameters.number("limit", DEFAULT_ROWS, MAX_ROWS));
         if (found.rows().isEmpty()) {
-            throw new QueryFailure(QueryResponse.NOT_FOUND, "Store " + name + " does not contain the key " + text);
+            throw new QueryFailure(Page.NOT_FOUND, "Store " + store.name() + " does not contain the key " + text);
         }
         // Windows and sessions have an end. A key can have several of them.
         boolean isOne = !found.rows().get(0).containsKey("end");
-        return isOne ? QueryResponse.json(QueryResponse.OK, found.rows().get(0)) : response(store, found);
+        return isOne ? ResponseJson.page(found.rows().get(0)) : response(store, found);
     }
 
-    private QueryResponse redirect(AskedStore store, int partition, URI address) {
+    private Page redirect(AskedStore store, int partition, Request request) {
         String server = store.owner().server(partition);
         if (server == null) {
             throw new QueryFailure(
-                    QueryResponse.UNAVAILABLE,
+                    Page.UNAVAILABLE,
                     "Partition " + partition + " of store " + store.name()
-                            + " is in another instance, whose address is unknown. Try again later,"
+                            + " is being restored, or is in an instance whose address is unknown. Try again later,"
                             + " or set application.server for each instance");
         }
-        return QueryResponse.redirect(scheme + "://" + server + address);
+        return Page.redirect(request.on(server));
     }
 
     /** Returns the addresses of the instances that have the other partitions of the store. */
@@ -166,7 +174,7 @@ final class RequestRouter {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static QueryResponse response(AskedStore store, Rows found) {
+    private static Page response(AskedStore store, Rows found) {
         Map<String, Object> content = new LinkedHashMap<>();
         content.put("store", store.name());
         content.put("rows", found.rows());
@@ -177,6 +185,6 @@ final class RequestRouter {
         if (!others.isEmpty()) {
             content.put("others", others);
         }
-        return QueryResponse.json(QueryResponse.OK, content);
+        return ResponseJson.page(content);
     }
 }

@@ -1,12 +1,12 @@
 package io.splashdam.streams.http;
 
+import io.splashdam.broker.console.Page;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.splashdam.streams.serde.JsonSerde;
-import java.nio.charset.StandardCharsets;
 
 /** Converts objects to JSON with Jackson. Objects that Jackson cannot convert are written as strings. */
 final class ResponseJson {
@@ -23,9 +23,9 @@ final class ResponseJson {
         }
     }
 
-    static byte[] bytes(Object content) {
+    static Page page(Object content) {
         try {
-            return (MAPPER.writeValueAsString(content) + "\n").getBytes(StandardCharsets.UTF_8);
+            return Page.json(Page.OK, MAPPER.writeValueAsString(content));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("Expected content that can be written as JSON, but found " + content, e);
         }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.http;
 
+import io.splashdam.broker.console.Page;
 import io.splashdam.state.StorePage;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.app.AskedStore;
@@ -110,7 +111,7 @@ record Rows(List<Map<String, Object>> rows, @Nullable String next) {
                                 Base64.getUrlDecoder().decode(text.substring(dot + 1)));
             } catch (IllegalArgumentException e) {
                 throw new QueryFailure(
-                        QueryResponse.BAD_REQUEST,
+                        Page.BAD_REQUEST,
                         "next=" + text + ": expected the value of the field next in the previous response");
             }
         }

@@ -1,32 +1,32 @@
 package io.splashdam.streams.http;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
-import io.splashdam.broker.access.HttpGuard;
+import io.splashdam.broker.console.Site;
+import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.config.ConsoleConfig;
+import java.net.InetAddress;
+import java.util.Objects;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.engine.app.InstanceContext;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.app.AppQueries;
 import io.splashdam.streams.engine.runtime.StartFailure;
-import io.splashdam.streams.errors.InvalidStateStoreException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.security.NoSuchAlgorithmException;
-import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Makes the state stores of an application available over HTTP, as JSON. Requires {@code jackson-databind} on the class
- * path.
+ * Serves the health, metrics and state stores of applications over HTTP. Requires {@code splashdam-server} on the class
+ * path. An embedded application also appears on the {@code console.listener}
+ * of its broker, without this class.
  *
  * <pre>{@code
  * try (StateServer server = StateServer.start(app, "127.0.0.1:7070")) { … }
@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
  * curl '127.0.0.1:7070/stores/counts?from=a&to=c'       {"store":"counts","rows":[…],"next":"…"}
  * curl '127.0.0.1:7070/stores/visits/page?fromTime=…'   the windows of one key
  * curl 127.0.0.1:7070/topology > topology.svg
+ * curl 127.0.0.1:7070/health                            also /ready and /metrics
  * }</pre>
  *
  * <p>A response contains the current rows of this process, including updates that are not committed yet. If the
@@ -46,26 +47,17 @@ import org.slf4j.LoggerFactory;
  * network. Thread-safe.
  */
 public final class StateServer implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(StateServer.class);
-    private static final int THREADS = 4;
-    private static final int BACKLOG = 64;
     private static final String KEY_STORE = "javax.net.ssl.keyStore";
     private static final String LOCAL = "127.0.0.1";
 
-    private final HttpServer server;
-    private final ExecutorService threads;
-    private final RequestRouter router;
-    private final HttpGuard guard;
+    private final Site site;
+    private final ConsoleFactory.Server server;
+    private final InetSocketAddress address;
 
-    private StateServer(HttpServer server, RequestRouter router, HttpGuard guard, String name) {
-        this.guard = guard;
+    private StateServer(Site site, ConsoleFactory.Server server, InetAddress host) {
+        this.site = site;
         this.server = server;
-        this.router = router;
-        this.threads = Executors.newFixedThreadPool(THREADS, task -> {
-            Thread thread = new Thread(task, name + "-http");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.address = new InetSocketAddress(host, server.port());
     }
 
     /**
@@ -90,55 +82,74 @@ public final class StateServer implements AutoCloseable {
      *     that of the system property {@code javax.net.ssl.keyStore}
      */
     public static StateServer start(KafkaStreams app, String address, @Nullable SSLContext tls) {
+        InstanceContext context = app.internals().context();
+        return start(context.settings(), context.logClient(), address, tls).add(app);
+    }
+
+    /**
+     * Starts a server like {@link #start(KafkaStreams, String)}, to which applications are {@linkplain #add added}
+     * later. If there is no broker in this process, its metrics require READ on the group {@code application.id} of
+     * these settings.
+     */
+    public static StateServer start(StreamsConfig config, LogClient log, String address) {
+        return start(new AppSettings(config), log, address, null);
+    }
+
+    private static StateServer start(AppSettings settings, LogClient log, String address, @Nullable SSLContext tls) {
         InetSocketAddress at = parse(address);
         boolean isLoopback = !at.isUnresolved() && at.getAddress().isLoopbackAddress();
-        HttpUsers users = new AppQueries(app.internals()).readers();
-        SSLContext context = tls == null && users.isSecured() && !isLoopback ? defaultTls(users, address) : tls;
-        var guard = new HttpGuard(users, "READ on the application's group", isLoopback ? at.getHostString() : null);
-        var router = new RequestRouter(app, context == null ? "http" : "https");
+        HttpUsers users = AppQueries.readers(settings, log);
+        Supplier<SSLEngine> engines =
+                tls != null ? engines(tls) : users.isSecured() && !isLoopback ? defaultTls(users, address) : null;
+        Site site = log.host() instanceof ConsoleHost host
+                ? host.site().withoutComponents()
+                : Site.withoutBroker(users, "READ on the group " + settings.applicationId());
         try {
-            StateServer created = new StateServer(
-                    bind(at, context),
-                    router,
-                    guard,
-                    app.internals().context().settings().applicationId());
-            created.server.createContext("/", created::handle);
-            created.server.setExecutor(created.threads);
-            created.server.start();
-            if (app.state() == State.CREATED) {
-                app.internals().advertise(advertisedAddress(created.address()));
-            }
-            return created;
+            return new StateServer(site, site.serve(at, ConsoleConfig.OF_APPLICATIONS, engines), at.getAddress());
         } catch (IOException e) {
-            throw new StartFailure(
-                    "Cannot listen for HTTP at " + address + ": " + e.getMessage() + "; choose another address");
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new StartFailure("Cannot listen for HTTP at " + address + ": " + cause.getMessage()
+                    + (e.getCause() == null ? "" : "; choose another address"));
         }
     }
 
-    private static SSLContext defaultTls(HttpUsers users, String address) {
-        SSLContext ofBroker = BrokerCertificate.of(users);
-        if (ofBroker != null) {
-            return ofBroker;
+    /** Shows an application, below {@code /applications/ID}. Should be called before it is started. Returns this server. */
+    public StateServer add(KafkaStreams app) {
+        site.addApplication(new ShownApplication(app.internals()));
+        if (app.state() == State.CREATED) {
+            app.internals().advertise(advertisedAddress(address));
+        }
+        return this;
+    }
+
+    /** Returns what the server shows, so that connectors can be added. */
+    public Site site() {
+        return site;
+    }
+
+    private static Supplier<SSLEngine> defaultTls(HttpUsers users, String address) {
+        if (users.newServerEngine() != null) {
+            // Each engine has the broker's current certificate.
+            return () -> Objects.requireNonNull(users.newServerEngine());
         }
         if (System.getProperty(KEY_STORE) == null) {
             throw new StartFailure("Cannot accept passwords at " + address
                     + " without a certificate; listen on 127.0.0.1, or set -D" + KEY_STORE);
         }
         try {
-            return SSLContext.getDefault();
+            return engines(SSLContext.getDefault());
         } catch (NoSuchAlgorithmException e) {
             throw new StartFailure(
                     "Cannot read " + KEY_STORE + " (" + e.getCause() + "); check the file and its password");
         }
     }
 
-    private static HttpServer bind(InetSocketAddress at, @Nullable SSLContext tls) throws IOException {
-        if (tls == null) {
-            return HttpServer.create(at, BACKLOG);
-        }
-        HttpsServer server = HttpsServer.create(at, BACKLOG);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        return server;
+    private static Supplier<SSLEngine> engines(SSLContext tls) {
+        return () -> {
+            SSLEngine engine = tls.createSSLEngine();
+            engine.setUseClientMode(false);
+            return engine;
+        };
     }
 
     private static InetSocketAddress parse(String address) {
@@ -153,7 +164,7 @@ public final class StateServer implements AutoCloseable {
 
     /** Returns the address on which the server listens. */
     public InetSocketAddress address() {
-        return server.getAddress();
+        return address;
     }
 
     /** Returns the address on which the server listens in the form {@code host:port}. */
@@ -175,55 +186,8 @@ public final class StateServer implements AutoCloseable {
         return address.getAddress().isAnyLocalAddress() ? "" : text(address);
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
-        QueryResponse queryResponse = respond(exchange);
-        exchange.getResponseHeaders().set("Content-Type", queryResponse.contentType() + "; charset=utf-8");
-        if (queryResponse.location() != null) {
-            exchange.getResponseHeaders().set("Location", queryResponse.location());
-        }
-        if (queryResponse.status() == HttpGuard.UNAUTHORIZED) {
-            exchange.getResponseHeaders().set("WWW-Authenticate", HttpGuard.CHALLENGE);
-        }
-        boolean isHead = exchange.getRequestMethod().equals("HEAD");
-        exchange.sendResponseHeaders(queryResponse.status(), isHead ? -1 : queryResponse.body().length);
-        try (OutputStream out = exchange.getResponseBody()) {
-            if (!isHead) {
-                out.write(queryResponse.body());
-            }
-        }
-    }
-
-    private QueryResponse respond(HttpExchange exchange) {
-        HttpGuard.Refusal refusal = guard.check(
-                exchange.getRequestHeaders()::getFirst,
-                exchange.getRemoteAddress().getAddress(),
-                server instanceof HttpsServer);
-        if (refusal != null) {
-            return failed(refusal.status(), refusal.message());
-        }
-        String method = exchange.getRequestMethod();
-        if (!method.equals("GET") && !method.equals("HEAD")) {
-            return failed(QueryResponse.METHOD_NOT_ALLOWED, method + " is not supported: stores can only be read");
-        }
-        try {
-            return router.get(exchange.getRequestURI());
-        } catch (QueryFailure e) {
-            return failed(e.status(), String.valueOf(e.getMessage()));
-        } catch (InvalidStateStoreException e) {
-            return failed(QueryResponse.UNAVAILABLE, String.valueOf(e.getMessage()));
-        } catch (RuntimeException e) {
-            log.warn("The request {} failed", exchange.getRequestURI(), e);
-            return failed(QueryResponse.SERVER_ERROR, "The request failed: " + e);
-        }
-    }
-
-    private static QueryResponse failed(int status, String reason) {
-        return QueryResponse.json(status, Map.of("error", reason));
-    }
-
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdown();
+        server.close();
     }
 }

@@ -1,11 +1,12 @@
 /**
- * Makes the state stores of an application available over HTTP.
+ * Presents applications on the broker's HTTP server.
  *
  * <pre>
- *   GET /stores/counts/river ─► StateServer ─► RequestRouter (finds the store) ─► Rows (reads rows) ─► ResponseJson
+ *   StateServer, ConsoleHost ─add─► ShownApplication ─► health, ApplicationMetrics
+ *                                                    └► RequestRouter (finds the store) ─► Rows ─► ResponseJson
  * </pre>
  *
- * <p>The server owns its threads. Each store is read by the thread that owns it, one page at a time.
+ * <p>Everything is read on the threads of the server.
  */
 @NullMarked
 package io.splashdam.streams.http;

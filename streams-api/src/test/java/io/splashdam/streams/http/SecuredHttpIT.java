@@ -46,12 +46,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The console and state queries obey the users, ACLs and certificate of the broker. */
 @Timeout(120)
 class SecuredHttpIT {
+    @TempDir
+    static Path directory;
+
     private static Splashdam splashdam;
     private static HttpClient http;
     private static LogClient remote;
 
     @BeforeAll
-    static void start(@TempDir Path directory) throws Exception {
+    static void start() throws Exception {
         var authority = CertificateAuthority.create(
                 "CN=Test CA", Instant.EPOCH, Instant.now().plus(Duration.ofDays(100)));
         String pem = authority
@@ -108,7 +111,23 @@ class SecuredHttpIT {
     void embeddedApplicationUsesTheCertificateOfItsBroker() throws Exception {
         try (var app = app(Embedded.on(splashdam));
                 var server = StateServer.start(app, "0.0.0.0:0")) {
-            assertOnlyAdmits("https://127.0.0.1:" + server.address().getPort() + "/", "alice", "monitor");
+            String at = "://127.0.0.1:" + server.address().getPort();
+            assertOnlyAdmits("https" + at + "/", "alice", "monitor");
+            assertOnlyAdmits("https" + at + "/metrics", "monitor", "alice");
+            assertThat(get("http" + at + "/", "alice:" + PASSWORD).statusCode()).isEqualTo(403);
+            assertThat(get("http" + at + "/health", null).statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void consoleShowsAnApplicationOnlyToTheReadersOfItsGroup() throws Exception {
+        List.of("in", "out").forEach(topic -> splashdam.client().createTopicIfAbsent(topic, 1, Map.of()));
+        String console = "http://127.0.0.1:" + splashdam.broker().console().port();
+        try (var app = app(Embedded.on(splashdam))) {
+            app.start();
+            assertOnlyAdmits(console + "/topology", "alice", "monitor");
+            assertOnlyAdmits(console + "/applications/app", "alice", "monitor");
+            assertOnlyAdmits(console + "/applications", "monitor", "alice");
         }
     }
 
@@ -117,6 +136,7 @@ class SecuredHttpIT {
         try (var app = app(remote);
                 var server = StateServer.start(app, "0")) {
             assertOnlyAdmits("http://" + server + "/", "alice", "monitor");
+            assertOnlyAdmits("http://" + server + "/metrics", "alice", "monitor");
             assertThat(get("http://" + server + "/", "x\" username=\"alice:" + PASSWORD)
                             .statusCode())
                     .isEqualTo(401);
@@ -176,7 +196,10 @@ class SecuredHttpIT {
     private static KafkaStreams app(LogClient log) {
         var builder = new StreamsBuilder();
         builder.stream("in").to("out");
-        return new KafkaStreams(builder.build(), StreamsConfig.of("app"), log);
+        return new KafkaStreams(builder.build(), StreamsConfig.of("app")
+                        .with("state.dir", directory.resolve("state"))
+                        .with("default.key.serde", Serdes.String())
+                        .with("default.value.serde", Serdes.String()), log);
     }
 
     private static SSLContext trusting(CertificateAuthority authority) throws Exception {

@@ -3,6 +3,11 @@ package io.splashdam.streams.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.KafkaStreams;
@@ -60,6 +65,50 @@ class SharedStateIT {
                 assertThat(get(client, ofOne, "/stores/table").body()).contains("\"others\":[\"" + ofTwo + "\"]");
             }
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Exchange.class)
+    void aStandbyRedirectsToTheActiveInstance(Exchange exchange) throws Exception {
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
+            try (var writer = TopicWriter.of(splashdam, "rows", Serdes.String(), Serdes.String())) {
+                writer.write("k", "v", 1);
+            }
+            LogClient cluster = KafkaCluster.at(splashdam.listen(0), Map.of("heartbeat.interval.ms", 100))
+                    .withElections("rows");
+            try (KafkaStreams one = withStandby("one", exchange, cluster);
+                    StateServer ofOne = StateServer.start(one, "0");
+                    KafkaStreams two = withStandby("two", exchange, cluster);
+                    StateServer ofTwo = StateServer.start(two, "0")) {
+                one.start();
+                assertThat(one.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
+                two.start();
+                for (String path : new String[] {"/stores/table/k", "/applications/shared/stores/table?limit=5"}) {
+                    await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+                        HttpResponse<String> response = get(client, ofTwo, path);
+                        assertThat(response.uri()).hasToString("http://" + ofOne + path);
+                        assertThat(response.body()).contains("\"value\":\"v\"");
+                        assertThat(get(client, ofTwo, "/ready").body())
+                                .contains("\"ready\":true", exchange == Exchange.LOCAL ? "STANDBY" : "RUNNING");
+                    });
+                }
+
+                one.close();
+                await().atMost(Duration.ofSeconds(30)).ignoreExceptions().untilAsserted(() ->
+                        assertThat(get(client, ofTwo, "/stores/table/k").body()).contains("\"value\":\"v\""));
+            }
+        }
+    }
+
+    private KafkaStreams withStandby(String name, Exchange exchange, LogClient cluster) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("rows", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("table"));
+        StreamsConfig config = StreamsConfig.of("shared")
+                .with("state.dir", temp.resolve(name))
+                .with("exchange", exchange.name())
+                .with("num.standby.replicas", exchange == Exchange.LOCAL ? 0 : 1);
+        return new KafkaStreams(builder.build(), config, cluster);
     }
 
     private static void write(Splashdam splashdam) {

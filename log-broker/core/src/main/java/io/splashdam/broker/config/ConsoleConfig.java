@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param maxSeries {@code metrics.max.series}
  */
 public record ConsoleConfig(@Nullable Endpoint listen, int maxConnections, long requestTimeoutMs, int maxSeries) {
+    /** The limits of a server that an application has opened for itself. */
+    public static final ConsoleConfig OF_APPLICATIONS = new ConsoleConfig(null, 256, 30_000, 20_000);
+
     static ConsoleConfig of(Settings settings) {
         return new ConsoleConfig(
                 listen(settings.text(BrokerSettings.CONSOLE_LISTENER)),

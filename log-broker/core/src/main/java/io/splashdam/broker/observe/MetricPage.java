@@ -106,12 +106,21 @@ public final class MetricPage {
          * metrics.max.series} such lines.
          */
         public Family addDetail(long value, String... labels) {
+            return hasRoomForDetail() ? add(value, labels) : this;
+        }
+
+        /** Adds a line like {@link #addDetail(long, String...)}. */
+        public Family addDetail(double value, String... labels) {
+            return hasRoomForDetail() ? add(value, labels) : this;
+        }
+
+        private boolean hasRoomForDetail() {
             if (details >= maxDetails) {
                 omitted++;
-                return this;
+                return false;
             }
             details++;
-            return add(value, labels);
+            return true;
         }
 
         /** Adds the lines of a histogram, in milliseconds. */

@@ -46,10 +46,16 @@ public final class Metrics {
 
     /** Returns the current values of all sources in the Prometheus text format 0.0.4. */
     public String page() {
+        return page(List.of());
+    }
+
+    /** Returns a page like {@link #page()}, followed by the values of further sources. */
+    public String page(List<MetricSource> others) {
         MetricPage page = new MetricPage(maxDetails);
         for (MetricSource source : sources) {
             source.writeTo(page);
         }
+        others.forEach(source -> source.writeTo(page));
         return page.text();
     }
 }

@@ -1,5 +1,8 @@
 package io.splashdam.server.console;
 
+import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.console.Pages;
+import java.util.concurrent.ExecutorService;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -13,75 +16,65 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.splashdam.broker.BrokerStatus;
-import io.splashdam.broker.ConsoleFactory;
-import io.splashdam.broker.ListenerFactory.Listener;
-import io.splashdam.broker.access.HttpGuard;
-import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.config.ConsoleConfig;
-import io.splashdam.broker.config.Endpoint;
-import io.splashdam.broker.observe.Metrics;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Opens the HTTP console of a broker. */
+/** Opens the HTTP server of a broker or of applications. */
 public final class Console implements ConsoleFactory {
     static final int MAX_LINE_BYTES = 4096;
     static final int MAX_HEADER_BYTES = 8192;
 
-    private static final int WORKERS = 2;
+    private static final int PROBE_THREADS = 2;
+    private static final int PAGE_THREADS = 4;
 
     @Override
-    public Listener open(ConsoleConfig config, HttpUsers users, BrokerStatus status, Metrics metrics)
-            throws IOException {
-        Endpoint at = config.listen();
-        if (at == null) {
-            throw new IllegalArgumentException("Expected an address for the console, but there is none");
-        }
-        InetAddress address = at.host().isEmpty() ? null : new InetSocketAddress(at.host(), 0).getAddress();
-        boolean isLoopback = address != null && address.isLoopbackAddress();
-        var guard = new HttpGuard(users, "DESCRIBE on the cluster", isLoopback ? at.host() : null);
-        return new RunningConsole(at, config, new Pages(status, metrics, guard));
+    public Server open(InetSocketAddress address, ConsoleConfig config, Pages pages) throws IOException {
+        return new RunningConsole(address, config, pages);
     }
 
     /** A running console. Started and closed by its owner. */
-    private static final class RunningConsole implements Listener {
+    private static final class RunningConsole implements Server {
         private final String host;
+        private final int port;
         private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("splashdam-console", true), NioIoHandler.newFactory());
         private final ChannelGroup connections = new DefaultChannelGroup(loop.next());
-        private final ThreadPoolExecutor workers;
+        private final ExecutorService probeThreads;
+        private final ExecutorService pageThreads;
         private final ConsoleConfig config;
         private final Channel acceptor;
 
-        RunningConsole(Endpoint at, ConsoleConfig config, Pages pages) throws IOException {
-            this.host = at.host().isEmpty() ? "0.0.0.0" : at.host();
+        RunningConsole(InetSocketAddress address, ConsoleConfig config, Pages pages) throws IOException {
+            this.host = address.getHostString();
             this.config = config;
-            this.workers = new ThreadPoolExecutor(
-                    WORKERS,
-                    WORKERS,
-                    10,
-                    TimeUnit.SECONDS,
-                    new ArrayBlockingQueue<>(config.maxConnections()),
-                    new DefaultThreadFactory("splashdam-console-pages", true));
-            workers.allowCoreThreadTimeOut(true);
+            this.probeThreads = threads("probes", PROBE_THREADS, config);
+            this.pageThreads = threads("pages", PAGE_THREADS, config);
             try {
-                this.acceptor = bind(at.port(), pages);
+                this.acceptor = bind(address, pages);
+                this.port = ((InetSocketAddress) acceptor.localAddress()).getPort();
             } catch (IOException | RuntimeException failed) {
                 end();
                 throw failed;
             }
         }
 
-        private Channel bind(int port, Pages pages) throws IOException {
-            InetSocketAddress address = new InetSocketAddress(host, port);
-            if (address.isUnresolved()) {
-                throw new IOException("cannot listen on " + host + ":" + port + ": the host name is not known");
-            }
+        private static ExecutorService threads(String name, int count, ConsoleConfig config) {
+            var threads = new ThreadPoolExecutor(
+                    count,
+                    count,
+                    10,
+                    TimeUnit.SECONDS,
+                    new ArrayBlockingQueue<>(config.maxConnections()),
+                    new DefaultThreadFactory("splashdam-console-" + name, true));
+            threads.allowCoreThreadTimeOut(true);
+            return threads;
+        }
+
+        private Channel bind(InetSocketAddress address, Pages pages) throws IOException {
             ChannelFuture bound = new ServerBootstrap()
                     .group(loop)
                     .channel(NioServerSocketChannel.class)
@@ -95,7 +88,7 @@ public final class Console implements ConsoleFactory {
                     .awaitUninterruptibly();
             if (!bound.isSuccess()) {
                 throw new IOException(
-                        "cannot listen on " + host + ":" + port + ": "
+                        "cannot listen on " + host + ":" + address.getPort() + ": "
                                 + bound.cause().getMessage()
                                 + "; choose another address or port, or stop the program that uses it",
                         bound.cause());
@@ -113,9 +106,9 @@ public final class Console implements ConsoleFactory {
                     .setMaxInitialLineLength(MAX_LINE_BYTES)
                     .setMaxHeaderSize(MAX_HEADER_BYTES);
             channel.pipeline()
-                    .addLast(new OptionalTls(pages.users()))
+                    .addLast(new OptionalTls(pages))
                     .addLast(new HttpServerCodec(limits))
-                    .addLast(new HttpRequestHandler(pages, workers, config.requestTimeoutMs()));
+                    .addLast(new HttpRequestHandler(pages, probeThreads, pageThreads, config.requestTimeoutMs()));
         }
 
         @Override
@@ -125,22 +118,20 @@ public final class Console implements ConsoleFactory {
 
         @Override
         public int port() {
-            return ((InetSocketAddress) acceptor.localAddress()).getPort();
+            return port;
         }
 
         @Override
         public void close() {
-            acceptor.close().awaitUninterruptibly();
-            end();
-        }
-
-        @Override
-        public void abort() {
-            close();
+            if (!loop.isShuttingDown()) {
+                acceptor.close().awaitUninterruptibly();
+                end();
+            }
         }
 
         private void end() {
-            workers.shutdown();
+            probeThreads.shutdown();
+            pageThreads.shutdown();
             connections.close().awaitUninterruptibly();
             loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
         }

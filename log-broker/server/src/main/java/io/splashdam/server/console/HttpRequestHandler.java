@@ -1,12 +1,15 @@
 package io.splashdam.server.console;
 
-import static io.netty.handler.codec.http.HttpResponseStatus.BAD_REQUEST;
-import static io.netty.handler.codec.http.HttpResponseStatus.INTERNAL_SERVER_ERROR;
-import static io.netty.handler.codec.http.HttpResponseStatus.METHOD_NOT_ALLOWED;
 import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE;
 import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_URI_TOO_LONG;
-import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE;
 
+import io.splashdam.broker.console.Page;
+import io.splashdam.broker.console.Pages;
+import io.splashdam.broker.console.Request;
+import java.net.URI;
+import java.net.URISyntaxException;
+import org.jspecify.annotations.Nullable;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -41,13 +44,16 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger log = LoggerFactory.getLogger(HttpRequestHandler.class);
 
     private final Pages pages;
-    private final Executor worker;
+    private final Executor probeThreads;
+    private final Executor pageThreads;
     private final long timeoutMs;
     private boolean hasResponded;
 
-    HttpRequestHandler(Pages pages, Executor worker, long timeoutMs) {
+    /** Probes have threads of their own, so that slow logins and queries do not delay them. */
+    HttpRequestHandler(Pages pages, Executor probeThreads, Executor pageThreads, long timeoutMs) {
         this.pages = pages;
-        this.worker = worker;
+        this.probeThreads = probeThreads;
+        this.pageThreads = pageThreads;
         this.timeoutMs = timeoutMs;
     }
 
@@ -69,66 +75,79 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         }
         boolean isHead = request.method().equals(HttpMethod.HEAD);
         if (!isHead && !request.method().equals(HttpMethod.GET)) {
-            send(context, Page.text(METHOD_NOT_ALLOWED, "Only GET and HEAD are supported"), false);
+            send(context, Page.error(Page.METHOD_NOT_ALLOWED, "Only GET and HEAD are supported"), false);
             return;
         }
-        respond(context, request, isHead);
-    }
-
-    private void respond(ChannelHandlerContext context, HttpRequest request, boolean isHead) {
+        URI uri = uri(request.uri());
+        if (uri == null) {
+            send(context, Page.error(Page.BAD_REQUEST, "The path is invalid; use percent-encoding"), isHead);
+            return;
+        }
         InetAddress peer = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
         boolean isTls = context.pipeline().get(SslHandler.class) != null;
+        respond(context, new Request(uri, request.headers()::get, peer, isTls), isHead);
+    }
+
+    private static @Nullable URI uri(String target) {
         try {
-            worker.execute(() -> {
-                Page page = page(request, peer, isTls);
-                context.executor().execute(() -> send(context, page, isHead));
-            });
-        } catch (RejectedExecutionException full) {
-            send(context, Page.text(SERVICE_UNAVAILABLE, "Too many concurrent requests, try again"), isHead);
+            URI uri = new URI(target);
+            return uri.getRawPath() != null && uri.getRawPath().startsWith("/") ? uri : null;
+        } catch (URISyntaxException invalid) {
+            return null;
         }
     }
 
-    private Page page(HttpRequest request, InetAddress peer, boolean isTls) {
-        String path = path(request.uri());
+    private void respond(ChannelHandlerContext context, Request request, boolean isHead) {
         try {
-            return pages.at(path, request.headers()::get, peer, isTls);
-        } catch (RuntimeException unexpected) {
-            log.error("The console could not create the page {}", path, unexpected);
-            return Page.text(INTERNAL_SERVER_ERROR, "This page failed; see the broker's log for the cause");
+            (request.isProbe() ? probeThreads : pageThreads).execute(() -> {
+                if (context.channel().isOpen()) {
+                    Page page = page(request);
+                    context.executor().execute(() -> send(context, page, isHead));
+                }
+            });
+        } catch (RejectedExecutionException full) {
+            send(context, Page.error(Page.UNAVAILABLE, "Too many concurrent requests, try again"), isHead);
+        }
+    }
+
+    private Page page(Request request) {
+        try {
+            return pages.at(request);
+        } catch (RuntimeException | LinkageError unexpected) {
+            log.error("The page {} could not be created", request.uri().getRawPath(), unexpected);
+            return Page.error(Page.SERVER_ERROR, "This page failed; see the log for the cause");
         }
     }
 
     private static Page refusal(Throwable cause) {
         if (cause instanceof TooLongHttpLineException) {
-            return Page.text(
-                    REQUEST_URI_TOO_LONG, "The request line is longer than " + Console.MAX_LINE_BYTES + " bytes");
+            return Page.error(
+                    REQUEST_URI_TOO_LONG.code(), "The request line is longer than " + Console.MAX_LINE_BYTES + " bytes");
         }
         if (cause instanceof TooLongHttpHeaderException) {
-            return Page.text(
-                    REQUEST_HEADER_FIELDS_TOO_LARGE,
+            return Page.error(
+                    REQUEST_HEADER_FIELDS_TOO_LARGE.code(),
                     "The headers are longer than " + Console.MAX_HEADER_BYTES + " bytes");
         }
-        return Page.text(BAD_REQUEST, "This is not an HTTP request");
-    }
-
-    private static String path(String uri) {
-        int query = uri.indexOf('?');
-        return query < 0 ? uri : uri.substring(0, query);
+        return Page.error(Page.BAD_REQUEST, "This is not an HTTP request");
     }
 
     private static void send(ChannelHandlerContext context, Page page, boolean isHead) {
         byte[] body = page.body().getBytes(StandardCharsets.UTF_8);
         FullHttpResponse response = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1, page.status(), isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
+                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(page.status()), isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
         response.headers()
                 .set(HttpHeaderNames.CONTENT_TYPE, page.contentType())
                 .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
                 .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
                 .set(HttpHeaderNames.CONNECTION, "close");
-        if (page.status().equals(METHOD_NOT_ALLOWED)) {
+        if (page.location() != null) {
+            response.headers().set(HttpHeaderNames.LOCATION, page.location());
+        }
+        if (page.status() == Page.METHOD_NOT_ALLOWED) {
             response.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD");
         }
-        if (page.status().code() == HttpGuard.UNAUTHORIZED) {
+        if (page.status() == HttpGuard.UNAUTHORIZED) {
             response.headers().set(HttpHeaderNames.WWW_AUTHENTICATE, HttpGuard.CHALLENGE);
         }
         context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);

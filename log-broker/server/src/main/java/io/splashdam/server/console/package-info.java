@@ -1,9 +1,9 @@
 /**
- * An HTTP server for operators, with the pages {@code /health}, {@code /ready} and {@code /metrics}. It is opened
- * before the broker starts and closed after the broker has stopped.
+ * The HTTP server of brokers and applications. It contains the network code; the pages come from {@link
+ * io.splashdam.broker.console.Pages}.
  *
  * <pre>
- *   GET ─► Console ─► one request, one response, a timeout ─► Pages ─► BrokerStatus, Metrics
+ *   GET ─► Console ─► one request, one response, a timeout ─► Pages
  *                     event loop                              worker threads, which may block
  * </pre>
  *

@@ -74,6 +74,9 @@ class ConsoleIT {
 
         assertThat(health.statusCode()).isEqualTo(503);
         assertThat(health.body()).contains("log.directory.failed", "Input/output \\\"error\\\"", "restart");
+        assertThat(raw("GET /health HTTP/1.1\r\nHost: rebound.example\r\n\r\n"))
+                .startsWith("HTTP/1.1 503")
+                .doesNotContain("reason");
         assertThat(get("/ready").statusCode()).isEqualTo(503);
         assertThat(get("/metrics").body())
                 .contains("splashdam_healthy 0", "splashdam_problem{problem=\"log.directory.failed\"} 1");
@@ -124,6 +127,7 @@ class ConsoleIT {
         assertThat(raw("GET /" + "x".repeat(5000) + " HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 414");
         assertThat(raw("GET / HTTP/1.1\r\nLong: " + "x".repeat(9000) + "\r\n\r\n"))
                 .startsWith("HTTP/1.1 431");
+        assertThat(raw("GET /stores/%zz HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 400");
         assertThat(raw("\u0000\u0001\u0002 nonsense\r\n\r\n")).startsWith("HTTP/1.1 400");
     }
 

@@ -156,6 +156,10 @@ class OperationsPageIT {
         String page = text();
         Set<String> listed = new TreeSet<>();
         for (String line : Files.readAllLines(operations())) {
+            if (line.equals("## Applications and connectors")) {
+                // PipelineMonitoringIT of the connectors compares the rest.
+                break;
+            }
             if (line.startsWith("| `") && line.matches("\\| `[a-z_]+` \\| (counter|gauge|histogram) \\|.*")) {
                 listed.add(line);
             }

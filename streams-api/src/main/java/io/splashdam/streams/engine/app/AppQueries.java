@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.serde.Codec;
@@ -68,10 +69,10 @@ public final class AppQueries {
         return new StoreQueries(app.started(), store, keyCodec(store), valueCodec(store), config.given());
     }
 
-    /** Returns the users who may query the stores over HTTP. */
-    public HttpUsers readers() {
+    /** Returns the users who may query the stores of an application over HTTP. */
+    public static HttpUsers readers(AppSettings config, LogClient log) {
         return config.isOn("state.server.login.required")
-                ? app.context().logClient().readersOf(config.applicationId())
+                ? log.readersOf(config.applicationId())
                 : HttpUsers.EVERYONE;
     }
 }

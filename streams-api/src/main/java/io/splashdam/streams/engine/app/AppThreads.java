@@ -53,6 +53,7 @@ public final class AppThreads {
     private final StateRestoreListener restoreListener;
     private final String server;
     private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
+    private final AppMonitor monitor;
     private volatile @Nullable TaskPlan taskPlan;
     private volatile @Nullable GroupLayout layout;
     private volatile @Nullable Members members;
@@ -72,7 +73,9 @@ public final class AppThreads {
             InstanceContext context,
             StreamThread.Listener listener,
             StateRestoreListener restoreListener,
-            String server) {
+            String server,
+            StuckFunctions stuck) {
+        this.monitor = new AppMonitor(context.applicationId(), context.metrics().meter(), stuck);
         this.topology = topology;
         this.context = context;
         this.config = context.settings();
@@ -134,7 +137,7 @@ public final class AppThreads {
                 threads.add(sharing.thread(number, listener));
             }
         } else {
-            election = logClient.election(config.applicationId());
+            election = logClient.election(config.applicationId(), server);
             threads.addAll(new StandaloneThreads(watch, context, openStores, election).create(listener));
             usePlan(watch.plan());
         }
@@ -240,6 +243,12 @@ public final class AppThreads {
                     app, planned().groups().stream().flatMap(List::stream).toList());
         }
         return endOfInput.run(timeout);
+    }
+
+    /** Returns {@link Election#activeServer}, which is null without an election. Thread-safe. */
+    public @Nullable String activeServer() {
+        Election joined = election;
+        return joined == null ? null : joined.activeServer();
     }
 
     /** Returns true if this instance runs all tasks of the application. Thread-safe. */
@@ -362,6 +371,7 @@ public final class AppThreads {
     }
 
     void start(boolean isPaused) {
+        monitor.start();
         if (globalStreamThread != null) {
             globalStreamThread.start();
         }
@@ -440,6 +450,8 @@ public final class AppThreads {
         if (all != null) {
             all.close();
         }
+        monitor.close();
+        context.metrics().meter().lags().clear();
         if (storeFlushes != null) {
             storeFlushes.close();
         }

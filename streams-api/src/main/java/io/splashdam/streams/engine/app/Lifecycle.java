@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.changes.StateNames;
+import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
@@ -51,10 +52,12 @@ public final class Lifecycle {
 
     private final ProcessorTopology topology;
     private final InstanceContext context;
+    private final StuckFunctions stuck;
     private final ClientStates states = new ClientStates();
     private final AtomicInteger failedThreads = new AtomicInteger();
     private volatile @Nullable StreamsUncaughtExceptionHandler uncaughtHandler;
     private volatile boolean isPaused;
+    private volatile boolean hasRun;
     private StateRestoreListener restoreListener = new StateRestoreListener() {};
     private @Nullable StandbyUpdateListener standbyListener;
     private volatile String server;
@@ -67,6 +70,8 @@ public final class Lifecycle {
     private boolean isPreparing;
 
     private Runnable leaveHost = () -> {};
+    private Runnable leaveConsole = () -> {};
+    private boolean isClosed;
     private int starting;
     private int alive;
 
@@ -78,6 +83,7 @@ public final class Lifecycle {
         this.context = context;
         this.topology = StateNames.of(context.settings()).applyTo(TableFormats.apply(topology, context.settings().given()));
         StartChecks.checkNames(this.topology, context.settings());
+        this.stuck = new StuckFunctions(context.applicationId(), context.metrics().meter(), this.topology::nodeLabel);
         this.server = context.settings().text("application.server");
         // Kafka Streams reports invalid settings before the start.
         context.settings().ofMembers(this.topology);
@@ -138,7 +144,7 @@ public final class Lifecycle {
      * @param planned as in {@link #check}
      */
     public StatePlan plan(Map<String, Integer> planned) {
-        return new AppThreads(topology, context, new ThreadEvents(), restoreListener, server).compare(planned).plan();
+        return new AppThreads(topology, context, new ThreadEvents(), restoreListener, server, stuck).compare(planned).plan();
     }
 
     /** Implements {@link KafkaStreams#start}. */
@@ -154,6 +160,8 @@ public final class Lifecycle {
     private synchronized void startNow() {
         expectCreated();
         TaskBuilder.check(topology, context.settings().serdes(), context.exchange() == Exchange.LOCAL);
+        ApplicationHost console = context.logClient().host() instanceof ApplicationHost host ? host : null;
+        advertise(console == null ? "" : console.advertisedAddress());
         AppThreads opened = open();
         try {
             opened.prepare();
@@ -162,6 +170,9 @@ public final class Lifecycle {
             throw e;
         }
         threads = opened;
+        if (console != null) {
+            leaveConsole = console.show(this);
+        }
         moveTo(State.REBALANCING);
         startThreads();
     }
@@ -193,7 +204,7 @@ public final class Lifecycle {
 
     /** Does the part of the start that does not need the log. */
     private AppThreads open() {
-        AppThreads opened = new AppThreads(topology, context, new ThreadEvents(), restoreListener, server);
+        AppThreads opened = new AppThreads(topology, context, new ThreadEvents(), restoreListener, server, stuck);
         opened.open(standbyListener);
         context.logClient().retain();
         HostBroker host = context.logClient().host();
@@ -271,6 +282,9 @@ public final class Lifecycle {
         @Override
         public boolean shouldReplace(Throwable failure) {
             failedThreads.incrementAndGet();
+            if (failure instanceof ProcessingFailure processing) {
+                context.metrics().meter().onFailure(processing.operator());
+            }
             // A log that was given to the instance has been closed, or has exceeded its timeout.
             return handle(failure) && (context.waitsForCluster() || !(failure instanceof LogAccessFailure));
         }
@@ -286,6 +300,7 @@ public final class Lifecycle {
         starting--;
         if (starting == 0 && state() == State.REBALANCING && failure == null) {
             started().startFlushes();
+            hasRun = true;
             moveTo(State.RUNNING);
         }
     }
@@ -358,9 +373,17 @@ public final class Lifecycle {
             context.metrics().close();
         }
         states.moveTo(next);
+        leaveConsoleIfClosed();
         notifyAll();
         if (state() != before) {
             log.info("Application {}: {} to {}", context.applicationId(), before, state());
+        }
+    }
+
+    /** An application that has failed stays on the console until it is closed. */
+    private void leaveConsoleIfClosed() {
+        if (isClosed && state().hasCompletedShutdown()) {
+            leaveConsole.run();
         }
     }
 
@@ -482,6 +505,8 @@ public final class Lifecycle {
 
     /** Returns the threads that have to be closed, or null if the application has ended. */
     private synchronized @Nullable AppThreads beginShutdown() {
+        isClosed = true;
+        leaveConsoleIfClosed();
         if (state() == State.CREATED) {
             moveTo(State.NOT_RUNNING);
         }
@@ -511,6 +536,15 @@ public final class Lifecycle {
 
     public State state() {
         return states.state();
+    }
+
+    /** Returns true if the instance has reached the state {@code RUNNING} at some time. */
+    public boolean hasRun() {
+        return hasRun;
+    }
+
+    public StuckFunctions stuckFunctions() {
+        return stuck;
     }
 
     public @Nullable Throwable failure() {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.kafka;
 
+import java.nio.charset.StandardCharsets;
 import io.splashdam.streams.engine.runtime.Election;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Elects one member of a consumer group. The member that was elected last keeps its role.
- * The subscription of a member contains the generation in which it was elected, or -1. The elected member gets the
+ * The subscription of a member contains the generation in which it was elected, or -1, and the address of its HTTP server.
+ * All assignments contain the address of the elected member. That member gets the
  * first partition of the topic to which it has subscribed, and never reads it.
  *
  * <p>The consumer creates the instance by class name, so the class is public, and calls it on its own thread.
@@ -46,7 +48,8 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
 
     @Override
     public ByteBuffer subscriptionUserData(Set<String> topics) {
-        return ByteBuffer.allocate(Integer.BYTES).putInt(0, electedGeneration);
+        byte[] server = Objects.requireNonNull(election).server().getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(Integer.BYTES + server.length).putInt(electedGeneration).put(server).flip();
     }
 
     @Override
@@ -59,9 +62,11 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
                 .getKey();
         var token = new TopicPartition(
                 Objects.requireNonNull(group.groupSubscription().get(elected)).topics().get(0), 0);
+        ByteBuffer data = Objects.requireNonNull(group.groupSubscription().get(elected)).userData();
+        ByteBuffer server = data.slice(data.position() + Integer.BYTES, data.remaining() - Integer.BYTES);
         Map<String, Assignment> assignments = new HashMap<>();
         for (String member : generations.keySet()) {
-            assignments.put(member, new Assignment(member.equals(elected) ? List.of(token) : List.of()));
+            assignments.put(member, new Assignment(member.equals(elected) ? List.of(token) : List.of(), server.duplicate()));
         }
         return new GroupAssignment(assignments);
     }
@@ -70,6 +75,8 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
     public void onAssignment(Assignment assignment, ConsumerGroupMetadata metadata) {
         boolean isElected = !assignment.partitions().isEmpty();
         electedGeneration = isElected ? metadata.generationId() : NOT_ELECTED;
-        Objects.requireNonNull(election).onResult(isElected ? Election.Role.ACTIVE : Election.Role.STANDBY);
+        ByteBuffer data = assignment.userData();
+        String server = data == null ? "" : StandardCharsets.UTF_8.decode(data.duplicate()).toString();
+        Objects.requireNonNull(election).onResult(isElected ? Election.Role.ACTIVE : Election.Role.STANDBY, server);
     }
 }

@@ -303,9 +303,9 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
-    public @Nullable Election election(String work) {
+    public @Nullable Election election(String work, String server) {
         String member = host == null ? "instance-" + UUID.randomUUID() : "node-" + host.nodeId();
-        return electionTopic == null ? null : KafkaElection.join(settings, work, member, electionTopic);
+        return electionTopic == null ? null : KafkaElection.join(settings, work, member, electionTopic, server);
     }
 
     @Override

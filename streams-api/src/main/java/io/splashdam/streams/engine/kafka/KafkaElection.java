@@ -31,23 +31,26 @@ final class KafkaElection implements Election {
     private final String work;
     private final String member;
     private final String topic;
+    private final String server;
     private final Thread thread;
     private final AtomicBoolean isVerificationDue = new AtomicBoolean();
     private Role loggedRole = Role.UNDECIDED;
+    private volatile String activeServer = "";
     private volatile Role role = Role.UNDECIDED;
     private volatile @Nullable RuntimeException failure;
     private volatile boolean isClosing;
 
-    private KafkaElection(ClientSettings settings, String work, String member, String topic) {
+    private KafkaElection(ClientSettings settings, String work, String member, String topic, String server) {
         this.settings = settings;
         this.work = work;
         this.member = member;
         this.topic = topic;
+        this.server = server;
         this.thread = new Thread(this::run, work + "-election");
     }
 
-    static Election join(ClientSettings settings, String work, String member, String topic) {
-        KafkaElection election = new KafkaElection(settings, work, member, topic);
+    static Election join(ClientSettings settings, String work, String member, String topic, String server) {
+        KafkaElection election = new KafkaElection(settings, work, member, topic, server);
         election.thread.setDaemon(true);
         election.thread.start();
         return election;
@@ -81,7 +84,7 @@ final class KafkaElection implements Election {
             consumer.subscribe(List.of(topic), new ReadNothing(consumer));
             while (!isClosing) {
                 if (isVerificationDue.getAndSet(false)) {
-                    consumer.enforceRebalance("the work has failed");
+                    consumer.enforceRebalance("the work has failed, or its address has changed");
                 }
                 consumer.poll(POLL);
             }
@@ -93,7 +96,19 @@ final class KafkaElection implements Election {
         }
     }
 
-    void onResult(Role result) {
+    /** Returns the address at which this instance answers queries, or an empty string. */
+    String server() {
+        return server;
+    }
+
+    void onResult(Role result, String electedServer) {
+        boolean isOwn = electedServer.equals(server);
+        // A standby may have the address of an instance that has ended, and must not redirect to itself.
+        activeServer = isOwn ? "" : electedServer;
+        if (result == Role.ACTIVE && !isOwn) {
+            // A node has kept its role during a restart, so the others still have its earlier address.
+            isVerificationDue.set(true);
+        }
         role = result;
         if (result != loggedRole) {
             loggedRole = result;
@@ -109,6 +124,11 @@ final class KafkaElection implements Election {
                     "The election of the instance that runs " + work + " has failed: " + cause.getMessage(), cause);
         }
         return role;
+    }
+
+    @Override
+    public @Nullable String activeServer() {
+        return role == Role.STANDBY ? activeServer : null;
     }
 
     @Override

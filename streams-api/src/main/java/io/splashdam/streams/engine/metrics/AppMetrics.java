@@ -21,6 +21,7 @@ public final class AppMetrics implements StreamsMetrics, AutoCloseable {
     private final Supplier<Metrics> factory;
     private final boolean hasBuiltIn;
     private final DropCounts drops = new DropCounts();
+    private final AppMeter meter = new AppMeter();
     private @Nullable Metrics registry;
 
     /** @param hasBuiltIn false if only the sensors of the application's own code are recorded */
@@ -39,6 +40,11 @@ public final class AppMetrics implements StreamsMetrics, AutoCloseable {
             registry = factory.get();
         }
         return registry;
+    }
+
+    /** Returns the measurements for {@code /metrics}, which are always taken. */
+    public AppMeter meter() {
+        return meter;
     }
 
     /** Returns true if the application, its threads and its tasks record their metrics. */

@@ -1,7 +1,8 @@
 /**
- * Records the metrics of an application, its threads and its tasks under the names of Kafka Streams (KIP-444).
+ * Measures an application. The {@code …Meter} classes count for {@code /metrics}, and are always on. The {@code
+ * …Metrics} classes record under the names of Kafka Streams (KIP-444), once for each batch.
  *
- * <p>Values are recorded once for each batch, by the thread that processes it. Any thread may read them.
+ * <p>Values are recorded by the thread that runs the task. Any thread may read them.
  */
 @NullMarked
 package io.splashdam.streams.engine.metrics;

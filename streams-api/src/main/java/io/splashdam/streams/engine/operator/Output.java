@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ public final class Output {
     private @Nullable Interceptor interceptor;
 
     /** @param isGuarded true if the {@link #failureHandler} handles the operator's exceptions */
-    private record Child(String name, Operator operator, boolean isGuarded) {}
+    private record Child(String name, Operator operator, OperatorMeter meter, boolean isGuarded) {}
 
     /** Receives the records of an output instead of its children, and passes them on with {@link #deliver}. */
     @FunctionalInterface
@@ -44,12 +45,12 @@ public final class Output {
      *
      * @param isGuarded true if the operator runs the user's code, whose exceptions go to the failure handler
      */
-    public void add(String name, Operator operator, boolean isGuarded) {
+    public void add(String name, Operator operator, OperatorMeter meter, boolean isGuarded) {
         if (name.equals(excludedName)) {
             excludedChild = children.length;
         }
         children = Arrays.copyOf(children, children.length + 1);
-        children[children.length - 1] = new Child(name, operator, isGuarded);
+        children[children.length - 1] = new Child(name, operator, meter, isGuarded);
     }
 
     /**
@@ -93,7 +94,12 @@ public final class Output {
     /** Passes {@link Operator#readAhead} to all children. */
     public void readAhead(NextKeys keys) {
         for (Child child : children) {
-            child.operator.readAhead(keys);
+            int caller = child.meter.enter();
+            try {
+                child.operator.readAhead(keys);
+            } finally {
+                child.meter.exit(caller);
+            }
         }
     }
 
@@ -138,6 +144,7 @@ public final class Output {
     }
 
     private void deliver(Row row, Child child) {
+        int caller = child.meter.enterWithRecord();
         try {
             child.operator.process(row);
         } catch (OperatorFailure e) {
@@ -146,6 +153,8 @@ public final class Output {
             // Functions in Kotlin and Scala may throw checked exceptions.
 
             OperatorFailureHandler.handle(child.isGuarded ? failureHandler : null, child.name, row, e);
+        } finally {
+            child.meter.exit(caller);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.metrics.TaskMeter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Punctuations {
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
+    private final TaskMeter meter;
     private final List<Scheduled> byStreamTime = new ArrayList<>();
     private final List<Scheduled> byWallClock = new ArrayList<>();
 
@@ -22,7 +24,8 @@ public final class Punctuations {
      *
      * @param operatorFailureHandler handles the exceptions of punctuations; null if they stop the application
      */
-    public Punctuations(@Nullable OperatorFailureHandler operatorFailureHandler) {
+    public Punctuations(@Nullable OperatorFailureHandler operatorFailureHandler, TaskMeter meter) {
+        this.meter = meter;
         this.operatorFailureHandler = operatorFailureHandler;
     }
 
@@ -118,7 +121,7 @@ public final class Punctuations {
     }
 
     private void run(Scheduled due, long nowMs) {
-        OperatorFailureHandler.run(operatorFailureHandler, due.operator, () -> due.action.accept(nowMs));
+        meter.of(due.operator).run(() -> OperatorFailureHandler.run(operatorFailureHandler, due.operator, () -> due.action.accept(nowMs)));
         long missed = (nowMs - due.nextMs) / due.intervalMs;
         due.nextMs += (missed + 1) * due.intervalMs;
     }

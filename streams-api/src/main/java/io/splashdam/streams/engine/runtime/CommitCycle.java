@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
@@ -34,6 +35,8 @@ final class CommitCycle {
     private final OutputTransaction transaction;
     private final UnaryOperator<String> changelogTopic;
     private final Function<Map<TopicPartition, Long>, Map<TopicPartition, String>> metadata;
+    private final AppMeter meter;
+    private long begunNs;
     private List<Task> tasks = List.of();
     private Runnable drainLocalPartitions = () -> {};
     private int flushStages;
@@ -44,7 +47,9 @@ final class CommitCycle {
     CommitCycle(
             OutputTransaction transaction,
             UnaryOperator<String> changelogTopic,
-            Function<Map<TopicPartition, Long>, Map<TopicPartition, String>> metadata) {
+            Function<Map<TopicPartition, Long>, Map<TopicPartition, String>> metadata,
+            AppMeter meter) {
+        this.meter = meter;
         this.metadata = metadata;
         this.transaction = transaction;
         this.changelogTopic = changelogTopic;
@@ -100,7 +105,7 @@ final class CommitCycle {
      * @return the number of changes written to changelogs
      */
     long begin(Map<TopicPartition, Long> nextOffsets, boolean hasRead, Runnable onCompletion) {
-
+        begunNs = System.nanoTime();
         long changes = 0;
         for (Task task : tasks) {
             changes += task.writeChangelogs();
@@ -130,6 +135,7 @@ final class CommitCycle {
         }
         pending = null;
         Map<TopicPartition, Long> written = begun.await();
+        meter.onCommitted(System.nanoTime() - begunNs);
         for (Task task : tasks) {
             task.onCommitted(positions(task, written), nowMs);
         }

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Chooses one of the instances that run the same work. The others wait to take over. Thread-safe.
  *
@@ -23,6 +25,13 @@ public interface Election extends AutoCloseable {
      * @throws LogAccessFailure if the cluster has refused this instance
      */
     Role role();
+
+    /**
+     * Returns the {@code host:port} at which the active instance answers queries, or an empty string if it is unknown.
+     * Returns null unless this instance stands by.
+     */
+    @Nullable
+    String activeServer();
 
     /** Makes the role undecided until the cluster has confirmed it. Called after a failure, which may mean a takeover. */
     void verify();

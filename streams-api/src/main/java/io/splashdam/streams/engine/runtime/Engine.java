@@ -79,7 +79,7 @@ public final class Engine implements AutoCloseable {
         this.wiring = new TaskWiring(topology, taskPlan, config, logClient, transaction, stores);
         this.taskRunner = new TaskRunner(topology, config, wiring);
         this.offsetMetadata = new OffsetMetadata(config.applicationId(), logClient, wiring);
-        this.commitCycle = new CommitCycle(transaction, store -> topology.changelogTopic(config.applicationId(), store), offsetMetadata::of);
+        this.commitCycle = new CommitCycle(transaction, store -> topology.changelogTopic(config.applicationId(), store), offsetMetadata::of, config.metrics().meter());
         this.storeFlush = new StoreFlush(stores);
         this.groupRestore = new GroupRestore(
                 taskPlan,
@@ -114,6 +114,7 @@ public final class Engine implements AutoCloseable {
         Map<TopicPartition, Long> start = startOffsets.of(wiring.inputs(), committed, taskRunner.nowMs());
         commitOffsets.onStarted(start, committed, isReset ? start : startOffsets.chosenByTime(start, committed));
         wiring.downstreamTimes().start(start);
+        wiring.onReading(start);
         return start;
     }
 
@@ -170,6 +171,7 @@ public final class Engine implements AutoCloseable {
         commitOffsets.onAdded(
                 restored.offsets(),
                 isReset ? restored.offsets() : startOffsets.chosenByTime(restored.offsets(), restored.committed()));
+        wiring.onReading(restored.offsets());
         storeFlush.onChanged(restored.replayed());
         runByIds();
     }

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.streams.engine.metrics.AppMetrics;
+import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
@@ -136,6 +137,7 @@ public final class GlobalStores implements AutoCloseable {
         if (unreachedEnds.isEmpty()) {
             filled.countDown();
         }
+        offsets.forEach((partition, offset) -> metrics.meter().lags().advance(partition, offset, InputLags.UNKNOWN_TIME));
         return offsets;
     }
 
@@ -274,6 +276,8 @@ public final class GlobalStores implements AutoCloseable {
             throw ProcessingFailure.of(e, topology, ProcessingFailure.IN_PUNCTUATION);
         }
         store.position(partition.partition(), batch.nextOffset(), nowMs);
+        long timestampMs = batch.records().count() > 0 ? batch.records().timestampMs(0) : InputLags.UNKNOWN_TIME;
+        metrics.meter().lags().advance(partition, batch.nextOffset(), timestampMs);
         Long end = unreachedEnds.get(partition);
         if (end != null && batch.nextOffset() >= end) {
             unreachedEnds.remove(partition);

@@ -37,6 +37,11 @@ final class InputProgress {
         return lastOffset;
     }
 
+    /** Returns the highest timestamp, which is negative if there are no records. */
+    long maxTimestampMs() {
+        return maxTimestampMs;
+    }
+
     int count() {
         return count;
     }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.CommitMetadata;
@@ -22,6 +23,7 @@ final class InputQueue {
     private final TaskInput input;
     private final Deque<Part> parts = new ArrayDeque<>();
     private final Deque<SourceBatch> spare;
+    private final InputLags lags;
     private @Nullable Worker worker;
 
     /** True if the record at {@link #index} of the first part has been read. */
@@ -71,7 +73,8 @@ final class InputQueue {
     }
 
     /** @param spare full batches that have been processed, whose memory the queues of a thread use again */
-    InputQueue(TopicPartition partition, Task task, TaskInput input, Deque<SourceBatch> spare) {
+    InputQueue(TopicPartition partition, Task task, TaskInput input, Deque<SourceBatch> spare, InputLags lags) {
+        this.lags = lags;
         this.spare = spare;
         this.partition = partition;
         this.task = task;
@@ -109,6 +112,9 @@ final class InputQueue {
     void add(SourceBatch batch) {
         SourceBatch copy = batch.records().isFull() && !spare.isEmpty() ? spare.pop() : new SourceBatch();
         copy.copyFrom(batch);
+        if (isEmpty() && copy.records().count() > 0) {
+            lags.advance(partition, copy.offset(0), copy.records().timestampMs(0));
+        }
         sizeBytes += sizeBytes(copy);
         if (worker == null) {
             parts.add(new WholeBatch(copy, input));
@@ -198,6 +204,15 @@ final class InputQueue {
         }
         InputProgress taken = progress;
         progress = new InputProgress();
+        lags.advance(partition, taken.nextOffset(), nextLogTimestampMs(taken));
         return taken;
+    }
+
+    /** Returns the timestamp that the next record has in the log, or else that of a record before it. */
+    private long nextLogTimestampMs(InputProgress taken) {
+        Part part = parts.peek();
+        return part != null && part.from() < part.to()
+                ? part.batch().records().timestampMs(Math.max(index, part.from()))
+                : taken.maxTimestampMs();
     }
 }

@@ -211,6 +211,11 @@ public interface LogClient {
      * @param work identifies the work in the cluster, for example an application id
      */
     default @Nullable Election election(String work) {
+        return election(work, "");
+    }
+
+    /** Joins an election like {@link #election(String)}. If this instance wins, the others learn its {@code host:port}. */
+    default @Nullable Election election(String work, String server) {
         return null;
     }
 

@@ -18,8 +18,16 @@ public final class ProcessingFailure extends StreamsException {
     static final String IN_COMMIT = "While forwarding the changes of a commit";
     static final String IN_PUNCTUATION = "In a punctuation";
 
-    private ProcessingFailure(String message, @Nullable Throwable cause) {
+    private final String operator;
+
+    private ProcessingFailure(String operator, String message, @Nullable Throwable cause) {
         super(message, cause);
+        this.operator = operator;
+    }
+
+    /** Returns the name of the operator's node. */
+    public String operator() {
+        return operator;
     }
 
     /**
@@ -34,12 +42,12 @@ public final class ProcessingFailure extends StreamsException {
             return (RuntimeException) cause;
         }
         if (cause instanceof UnreadableState) {
-            return new ProcessingFailure(String.valueOf(cause.getMessage()), cause);
+            return new ProcessingFailure(failure.operator(), String.valueOf(cause.getMessage()), cause);
         }
         String hint = cause instanceof ClassCastException
                 ? " (is the serde of this operator's key or value the right one?)"
                 : "";
         String place = Objects.requireNonNullElse(failure.record(), otherwise);
-        return new ProcessingFailure(place + ", operator " + topology.nodeLabel(failure.operator()) + ": " + cause + hint, cause);
+        return new ProcessingFailure(failure.operator(), place + ", operator " + topology.nodeLabel(failure.operator()) + ": " + cause + hint, cause);
     }
 }

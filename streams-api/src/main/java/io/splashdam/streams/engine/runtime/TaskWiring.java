@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 
+import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.task.LocalPartition;
@@ -36,6 +37,7 @@ final class TaskWiring {
     private final Outputs outputs;
     private final StoreOpener stores;
     private final RunnerMetrics metrics;
+    private final InputLags lags;
 
     private final Map<TaskId, Task> tasks = new LinkedHashMap<>();
     private final LocalPartitions localPartitions = new LocalPartitions();
@@ -59,6 +61,7 @@ final class TaskWiring {
         this.outputs = outputs;
         this.stores = stores;
         this.metrics = new RunnerMetrics(config.metrics());
+        this.lags = config.metrics().meter().lags();
         this.flow =
                 new RecordFlow(turn, localPartitions, metrics, () -> outputs.bufferedBytes() > config.maxCommitBytes());
         this.queues = flow.queues();
@@ -115,7 +118,7 @@ final class TaskWiring {
             downstreamTimes.add(task, topic);
         } else if (local == null && partition < logClient.partitionCount(logTopic(topic))) {
             TopicPartition read = new TopicPartition(logTopic(topic), partition);
-            queues.put(read, new InputQueue(read, task, task.source(topic), spareBatches));
+            queues.put(read, new InputQueue(read, task, task.source(topic), spareBatches, lags));
             task.startReading(topic);
         }
     }
@@ -128,12 +131,17 @@ final class TaskWiring {
         }
     }
 
+    /** Records the offsets from which partitions are read. */
+    void onReading(Map<TopicPartition, Long> offsets) {
+        offsets.forEach((partition, offset) -> lags.advance(partition, offset, InputLags.UNKNOWN_TIME));
+    }
+
     /** See {@link Engine#addInput}. */
     void addInput(TopicPartition known, String topic) {
         Task task = Objects.requireNonNull(queues.get(known)).task();
         task.addTopic(known.topic(), topic);
         TopicPartition added = new TopicPartition(topic, known.partition());
-        queues.put(added, new InputQueue(added, task, task.source(topic), spareBatches));
+        queues.put(added, new InputQueue(added, task, task.source(topic), spareBatches, lags));
     }
 
     /** Returns the name that a topic of the topology has in the log. */
@@ -150,6 +158,7 @@ final class TaskWiring {
                 .map(Map.Entry::getKey)
                 .toList();
         read.forEach(queues::remove);
+        read.forEach(lags::remove);
         return read;
     }
 
@@ -222,6 +231,7 @@ final class TaskWiring {
     /** Closes all tasks, even if closing one of them fails. Throws the first exception. */
     void close() {
         flow.stopWorkers();
+        queues.keySet().forEach(lags::remove);
         RuntimeException failure = null;
         for (Task task : tasks.values()) {
             try {

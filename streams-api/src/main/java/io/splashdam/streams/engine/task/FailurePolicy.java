@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.task;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
 import java.util.function.Function;
+import io.splashdam.streams.engine.metrics.TaskMeter;
 import java.util.function.UnaryOperator;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -50,16 +51,18 @@ final class FailurePolicy implements OperatorFailureHandler {
     private final UnaryOperator<String> labels;
     private final Function<String, Drops> drops;
     private final TaskProgress taskProgress;
+    private final TaskMeter meter;
     private final ExceptionHandlers handlers;
     private final Outputs outputs;
     private final Map<String, Outputs.TopicOutput> deadLetterTopics = new HashMap<>();
     private int partitionWithoutKey;
 
-    FailurePolicy(TaskId taskId, UnaryOperator<String> labels, Function<String, Drops> drops, TaskProgress taskProgress, ExceptionHandlers handlers, Outputs outputs) {
+    FailurePolicy(TaskId taskId, UnaryOperator<String> labels, Function<String, Drops> drops, TaskProgress taskProgress, TaskMeter meter, ExceptionHandlers handlers, Outputs outputs) {
         this.taskId = taskId;
         this.labels = labels;
         this.drops = drops;
         this.taskProgress = taskProgress;
+        this.meter = meter;
         this.handlers = handlers;
         this.outputs = outputs;
     }
@@ -281,6 +284,7 @@ final class FailurePolicy implements OperatorFailureHandler {
     /** {@code in} is null if a punctuation has failed, which drops no record. */
     private void skip(
             String node, @Nullable Row in, Exception cause, List<ProducerRecord<byte[], byte[]>> deadLetters) {
+        meter.of(node).onError();
         Drops ofNode = drops.apply(node);
         ofNode.addToMetric();
         if (in != null) {

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.metrics.TaskMeter;
+import java.util.function.Predicate;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
@@ -45,12 +47,14 @@ public final class Task implements AutoCloseable {
 
     private final Map<String, Operator> operators;
     private final List<Map<String, Operator>> stages = new ArrayList<>();
-    private final List<DeferringOperator> deferring;
+    private final Map<String, DeferringOperator> deferring = new LinkedHashMap<>();
     private final @Nullable StateStores stores;
     private final Map<String, Outputs.TopicOutput> changelogs;
     private final TaskProgress taskProgress;
     private final Punctuations punctuations;
     private final TaskPosition position;
+    private final TaskMeter meter;
+    private final Runnable onClosed;
     private long forwardedWatermarkMs = TaskProgress.NONE;
     private long lastPunctuationMs = TaskProgress.NONE;
 
@@ -63,7 +67,11 @@ public final class Task implements AutoCloseable {
             @Nullable StateStores stores,
             Map<String, Outputs.TopicOutput> changelogs,
             TaskProgress taskProgress,
-            Punctuations punctuations) {
+            Punctuations punctuations,
+            TaskMeter meter,
+            Runnable onClosed) {
+        this.meter = meter;
+        this.onClosed = onClosed;
         this.id = id;
         this.position = new TaskPosition(id.partition());
         this.sources = sources;
@@ -75,11 +83,10 @@ public final class Task implements AutoCloseable {
                 stages.add(new LinkedHashMap<>());
             }
             stages.get(stage).put(name, operator);
+            if (operator instanceof DeferringOperator holding) {
+                deferring.put(name, holding);
+            }
         });
-        this.deferring = operators.values().stream()
-                .filter(DeferringOperator.class::isInstance)
-                .map(DeferringOperator.class::cast)
-                .toList();
         this.stores = stores;
         this.changelogs = changelogs;
         this.taskProgress = taskProgress;
@@ -199,13 +206,7 @@ public final class Task implements AutoCloseable {
         forwardedWatermarkMs = watermarkMs;
         boolean hasForwarded = false;
         for (Map.Entry<String, Operator> each : operators.entrySet()) {
-            try {
-                hasForwarded |= each.getValue().onWatermark(watermarkMs);
-            } catch (OperatorFailure e) {
-                throw e;
-            } catch (Exception e) {
-                throw new OperatorFailure(each.getKey(), null, e);
-            }
+            hasForwarded |= call(each.getKey(), operator -> operator.onWatermark(watermarkMs));
         }
         taskProgress.onWatermark(watermarkMs);
         return hasForwarded | punctuations.runByStreamTime(watermarkMs);
@@ -218,9 +219,17 @@ public final class Task implements AutoCloseable {
      * @throws OperatorFailure if the user's code throws an exception
      */
     public boolean endInput(String node) {
+        return call(node, Operator::endInput);
+    }
+
+    /** Calls an operator between records. Those without state have nothing to do then, and may be running on a worker. */
+    private boolean call(String node, Predicate<Operator> method) {
         Operator operator = operators.get(node);
+        if (operator == null || operator instanceof StatelessOperator || operator instanceof TopicSink) {
+            return false;
+        }
         try {
-            return operator != null && operator.endInput();
+            return meter.of(node).call(() -> method.test(operator));
         } catch (OperatorFailure e) {
             throw e;
         } catch (Exception e) {
@@ -249,8 +258,9 @@ public final class Task implements AutoCloseable {
         return store.spec().shape().kind() != StoreShape.Kind.KEY_VALUE || store.expiry() != null;
     }
 
-    /** Makes the task add the next records for in-memory partitions to {@code results} instead. */
+    /** Makes the task add the next records for in-memory partitions to {@code results} instead. Called by the worker that processes them. */
     public void collectInto(ExchangeResults results) {
+        meter.moveToCurrentThread();
         for (Operator operator : operators.values()) {
             LocalExchange exchange = exchangeOf(operator);
             if (exchange != null) {
@@ -276,20 +286,20 @@ public final class Task implements AutoCloseable {
      */
     public boolean forwardDeferred() {
         boolean hasForwarded = false;
-        for (DeferringOperator operator : deferring) {
-            hasForwarded |= operator.forwardReady();
+        for (Map.Entry<String, DeferringOperator> each : deferring.entrySet()) {
+            hasForwarded |= meter.of(each.getKey()).call(each.getValue()::forwardReady);
         }
         return hasForwarded;
     }
 
     /** Returns true if no operator holds records. */
     public boolean isIdle() {
-        return deferring.stream().allMatch(DeferringOperator::isIdle);
+        return deferring.values().stream().allMatch(DeferringOperator::isIdle);
     }
 
     /** Returns true if the task should receive no more records for now. */
     public boolean isSaturated() {
-        for (DeferringOperator operator : deferring) {
+        for (DeferringOperator operator : deferring.values()) {
             if (operator.isFull()) {
                 return true;
             }
@@ -302,7 +312,7 @@ public final class Task implements AutoCloseable {
      * terms of {@link io.splashdam.streams.engine.operator.TaskThread#nowMs}. {@code Long.MAX_VALUE} means never.
      */
     public long nextDueMs() {
-        return deferring.stream().mapToLong(DeferringOperator::nextDueMs).min().orElse(Long.MAX_VALUE);
+        return deferring.values().stream().mapToLong(DeferringOperator::nextDueMs).min().orElse(Long.MAX_VALUE);
     }
 
     /** Returns how many times {@link #flush} must be called for a commit. */
@@ -318,15 +328,12 @@ public final class Task implements AutoCloseable {
         if (stage >= stages.size()) {
             return;
         }
-        stages.get(stage).forEach((name, operator) -> {
-            try {
+        for (String node : stages.get(stage).keySet()) {
+            call(node, operator -> {
                 operator.flush();
-            } catch (OperatorFailure e) {
-                throw e;
-            } catch (Exception e) {
-                throw new OperatorFailure(name, null, e);
-            }
-        });
+                return false;
+            });
+        }
     }
 
     /**
@@ -446,9 +453,11 @@ public final class Task implements AutoCloseable {
 
     @Override
     public void close() {
+        meter.moveToCurrentThread();
         try {
-            operators.values().forEach(Operator::close);
+            operators.forEach((node, operator) -> meter.of(node).run(operator::close));
         } finally {
+            onClosed.run();
             if (stores != null) {
                 stores.close();
             }

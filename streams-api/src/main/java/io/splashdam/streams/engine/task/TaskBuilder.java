@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.engine.operator.Drops;
+import io.splashdam.streams.engine.metrics.TaskMeter;
+import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
@@ -62,6 +64,7 @@ public final class TaskBuilder {
     private final Map<String, Header> changelogHeaders = new HashMap<>();
     private final FailurePolicy policy;
     private final Punctuations punctuations;
+    private final TaskMeter meter;
 
     /**
      * Holds the environment of a task.
@@ -96,14 +99,19 @@ public final class TaskBuilder {
         this.partition = partition;
         this.taskProgress = new TaskProgress(
                 WatermarkedSubTopologies.of(topology).contains(part.id()) ? new CombinedWatermark() : null, topology::storedName);
+        this.meter = new TaskMeter(
+                new TaskId(part.id(), partition).toString(),
+                part.nodes().stream().map(TopologyNode::name).toList(),
+                taskProgress::streamTimeMs);
         this.policy = new FailurePolicy(
                 new TaskId(part.id(), partition),
                 topology::nodeLabel,
                 this::drops,
                 taskProgress,
+                meter,
                 environment.handlers().forTask(),
                 environment.outputs());
-        this.punctuations = new Punctuations(policy.failureHandler());
+        this.punctuations = new Punctuations(policy.failureHandler(), meter);
         this.topology = topology;
         this.part = part;
         this.environment = environment;
@@ -162,6 +170,22 @@ public final class TaskBuilder {
      * @throws TopologyException if a serde is missing
      */
     public Task build(@Nullable StateStores stores) {
+        AppMeter ofApplication = environment.metrics().meter();
+        if (stores != null) {
+            // Stores that the engine has added for itself are left out.
+            meter.setStores(part.stores().stream().map(spec -> stores.store(spec.name())).toList());
+        }
+        // The initialization of a processor may be stuck too.
+        ofApplication.add(meter);
+        try {
+            return build(stores, () -> ofApplication.remove(meter));
+        } catch (RuntimeException | Error e) {
+            ofApplication.remove(meter);
+            throw e;
+        }
+    }
+
+    private Task build(@Nullable StateStores stores, Runnable onClosed) {
         taskProgress.wallClock(environment.nowMs());
         if (stores != null
                 && QuerySettings.allowsCommittedReads(environment.serdes().appConfigs())) {
@@ -201,7 +225,9 @@ public final class TaskBuilder {
                 stores,
                 changelogs,
                 taskProgress,
-                punctuations);
+                punctuations,
+                meter,
+                onClosed);
         if (stores != null) {
             setPositions(task, stores);
         }
@@ -236,7 +262,7 @@ public final class TaskBuilder {
         boolean isGuarded = topologyNode instanceof ProcessorNode processor
                 && processor.operator() instanceof OperatorFactory factory
                 && factory.runsUserCode();
-        topologyNode.parents().forEach(parent -> output(parent).add(topologyNode.name(), operator, isGuarded));
+        topologyNode.parents().forEach(parent -> output(parent).add(topologyNode.name(), operator, meter.of(topologyNode.name()), isGuarded));
     }
 
     private TaskInput sourceLike(String known, String topic) {
@@ -249,7 +275,7 @@ public final class TaskBuilder {
 
     private TaskInput source(SourceNode source, String topic) {
         RecordFormat format = format(source.name(), topic, source.keySerde(), source.valueSerde());
-        return new TaskInput(source, contextOf(source), format, policy);
+        return new TaskInput(source, contextOf(source), format, policy, meter);
     }
 
     private RecordFormat format(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
@@ -277,7 +303,7 @@ public final class TaskBuilder {
         if (!(node.operator() instanceof OperatorFactory factory)) {
             throw new TopologyException("processor " + node.name() + " has no operator");
         }
-        return factory.create(new Context(node, stores));
+        return meter.of(node.name()).call(() -> factory.create(new Context(node, stores)));
     }
 
     private Operator sink(SinkNode sink) {

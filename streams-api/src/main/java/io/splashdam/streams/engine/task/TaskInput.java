@@ -2,6 +2,9 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
+import io.splashdam.streams.engine.metrics.TaskMeter;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
+import java.util.function.Supplier;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -45,6 +48,9 @@ public final class TaskInput {
     private final @Nullable RowTimestampExtractor extractor;
     private final @Nullable Watermarks watermarks;
     private final FailurePolicy policy;
+    private final TaskMeter taskMeter;
+    private final OperatorMeter meter;
+    private final Supplier<@Nullable String> position = this::position;
 
     /** False if keys and values are deserialized only when an operator needs them. */
     private final boolean isEager;
@@ -62,7 +68,9 @@ public final class TaskInput {
 
     private long partitionTimeMs = TaskProgress.NONE;
 
-    TaskInput(SourceNode node, OperatorContext source, RecordFormat format, FailurePolicy policy) {
+    TaskInput(SourceNode node, OperatorContext source, RecordFormat format, FailurePolicy policy, TaskMeter taskMeter) {
+        this.taskMeter = taskMeter;
+        this.meter = taskMeter.of(node.name());
         this.source = source;
         this.output = source.output();
         this.progress = source.progress();
@@ -106,7 +114,7 @@ public final class TaskInput {
         raw.reuse(batch.timestampMs(index), batch.headers(index), origin.moveTo(partition, read, readOffset));
         Row row;
         try {
-            row = prepare();
+            row = isEager ? prepareMeasured() : prepare();
         } catch (Exception e) {
             failure = e;
             next = raw;
@@ -116,6 +124,25 @@ public final class TaskInput {
             next = row;
         }
         return row == null ? TaskProgress.NONE : row.timestampMs();
+    }
+
+    /** Serdes and timestamp extractors are functions of the application. */
+    private @Nullable Row prepareMeasured() {
+        taskMeter.setRecord(position);
+        int caller = meter.enter();
+        try {
+            return prepare();
+        } finally {
+            meter.exit(caller);
+        }
+    }
+
+    /** Called by any thread. */
+    private @Nullable String position() {
+        TopicPartition read = origin.read();
+        return read == null
+                ? null
+                : "topic " + read.topic() + ", partition " + read.partition() + ", offset " + origin.readOffset();
     }
 
     /** Returns a record with its objects and its timestamp, or null if it is to be dropped. */
@@ -181,6 +208,21 @@ public final class TaskInput {
      * @throws OperatorFailure if the user's code throws an exception that stops the application
      */
     public void process() {
+        boolean isForwarded;
+        taskMeter.setRecord(position);
+        int caller = meter.enterWithRecord();
+        try {
+            isForwarded = forward();
+        } finally {
+            meter.exit(caller);
+        }
+        if (isForwarded && !progress.usesWatermarks()) {
+            punctuations.runByStreamTime(progress.streamTimeMs());
+        }
+    }
+
+    /** Returns false if the record has been dropped. */
+    private boolean forward() {
         Row row = next;
         if (row == null) {
             drops.add(format.hasChanges() ? Cause.NULL_VALUE : Cause.INVALID_TIMESTAMP, raw);
@@ -192,10 +234,9 @@ public final class TaskInput {
             partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
             progress.advanceStreamTime(row.timestampMs());
             output.forward(row);
-            if (!progress.usesWatermarks()) {
-                punctuations.runByStreamTime(progress.streamTimeMs());
-            }
+            return true;
         }
+        return false;
     }
 
     private void reject(Exception cause) {

@@ -1,0 +1,45 @@
+package io.splashdam.broker.console;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP response. Its body is sent in UTF-8.
+ *
+ * @param location the address to which the client is redirected; null if there is none
+ */
+public record Page(
+        int status,
+        String contentType,
+        String body,
+        @Nullable String location) {
+    public static final int OK = 200;
+    public static final int TEMPORARY_REDIRECT = 307;
+    public static final int BAD_REQUEST = 400;
+    public static final int FORBIDDEN = 403;
+    public static final int NOT_FOUND = 404;
+    public static final int METHOD_NOT_ALLOWED = 405;
+    public static final int SERVER_ERROR = 500;
+    public static final int UNAVAILABLE = 503;
+
+    private static final String JSON = "application/json; charset=utf-8";
+
+    /** Returns a page with status 200. The media type is given without a character set. */
+    public static Page of(String mediaType, String body) {
+        return new Page(OK, mediaType + "; charset=utf-8", body, null);
+    }
+
+    /** Returns a page with a JSON document. */
+    public static Page json(int status, Object document) {
+        return new Page(status, JSON, document + "\n", null);
+    }
+
+    /** Returns a page that says what is wrong. */
+    public static Page error(int status, String reason) {
+        return json(status, new JsonObject().with("error", reason));
+    }
+
+    /** Returns a page that sends the client to another address. */
+    public static Page redirect(String location) {
+        return new Page(TEMPORARY_REDIRECT, JSON, new JsonObject().with("location", location) + "\n", location);
+    }
+}

@@ -1,0 +1,114 @@
+package io.splashdam.broker.console;
+
+import io.splashdam.broker.access.HttpGuard;
+import io.splashdam.broker.access.HttpUsers;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the page of a request, and checks who may read it.
+ *
+ * <pre>
+ *   /health, /ready                 everyone
+ *   /, /metrics, /applications      the monitors of the site
+ *   /applications/NAME/…            the readers of the application
+ *   /stores/STORE/…, /topology      the same, if exactly one application has such a page
+ * </pre>
+ *
+ * <p>Thread-safe. May block while a login is checked, or while the disk or a coordinator is slow.
+ */
+public final class Pages {
+    private static final String APPLICATIONS = "applications";
+    private static final List<String> ADDRESSES = List.of("/health", "/ready", "/metrics", "/applications");
+
+    private final Site site;
+    private final @Nullable String loopbackName;
+    private final @Nullable Supplier<SSLEngine> requiredTls;
+
+    Pages(Site site, @Nullable String loopbackName, @Nullable Supplier<SSLEngine> requiredTls) {
+        this.site = site;
+        this.loopbackName = loopbackName;
+        this.requiredTls = requiredTls;
+    }
+
+    /** Returns an engine for a connection with HTTPS, or null if there is no certificate. */
+    public @Nullable SSLEngine newServerEngine() {
+        return requiredTls != null ? requiredTls.get() : site.monitors().newServerEngine();
+    }
+
+    /** Returns the response to a request. */
+    public Page at(Request request) {
+        List<String> path = request.path();
+        if (request.isProbe()) {
+            Probes probes = new Probes(site, maySeeDetails(request));
+            return path.contains("health") ? probes.health() : probes.ready();
+        }
+        if (requiredTls != null && !request.isTls()) {
+            return Page.error(Page.FORBIDDEN, "This page requires https");
+        }
+        boolean isNamed = path.size() > 1 && path.get(0).equals(APPLICATIONS);
+        List<ApplicationPages> owners = isNamed ? named(path.get(1)) : owners(path);
+        if (owners.size() != 1) {
+            Page refusal = refusal(request, site.monitors(), site.permission());
+            return refusal != null ? refusal : ofSite(request, owners);
+        }
+        ApplicationPages owner = owners.get(0);
+        Page refusal = refusal(request, owner.readers(), "READ on the application's group");
+        return refusal != null ? refusal : owner.page(path.subList(isNamed ? 2 : 0, path.size()), request);
+    }
+
+    /** Probes check no login. They hide their details from other web sites, and if needed from other machines. */
+    private boolean maySeeDetails(Request request) {
+        return (request.peer().isLoopbackAddress() || !site.monitors().isSecured())
+                && refusal(request, HttpUsers.EVERYONE, "") == null;
+    }
+
+    private @Nullable Page refusal(Request request, HttpUsers users, String permission) {
+        HttpGuard.Refusal refusal = new HttpGuard(users, permission, loopbackName)
+                .check(request.headers(), request.peer(), request.isTls());
+        return refusal == null ? null : Page.error(refusal.status(), refusal.message());
+    }
+
+    private List<ApplicationPages> named(String name) {
+        return site.applications().stream()
+                .filter(application -> application.name().equals(name))
+                .toList();
+    }
+
+    /** Returns the applications that a path without the name of an application may mean. */
+    private List<ApplicationPages> owners(List<String> path) {
+        List<ApplicationPages> all = site.applications();
+        String first = path.isEmpty() ? "" : path.get(0);
+        if (first.equals("metrics") || first.equals(APPLICATIONS)) {
+            return List.of();
+        }
+        if (first.equals("stores") && path.size() > 1 && all.size() > 1) {
+            return all.stream().filter(each -> each.hasStore(path.get(1))).toList();
+        }
+        boolean isOfApplications = first.equals("stores") || first.equals("topology");
+        return isOfApplications || (all.size() == 1 && !site.isConsole()) ? all : List.of();
+    }
+
+    private Page ofSite(Request request, List<ApplicationPages> owners) {
+        String path = request.uri().getRawPath();
+        if (!owners.isEmpty()) {
+            return Page.error(
+                    Page.BAD_REQUEST, "Several applications have " + path + ". Use one of " + addresses(owners, path));
+        }
+        return switch (path) {
+            case "/" -> Page.of("text/plain", "splashdam: " + String.join(" ", ADDRESSES) + "\n");
+            case "/metrics" -> Page.of("text/plain; version=0.0.4", site.metrics());
+            case "/applications" ->
+                Page.json(Page.OK, new JsonObject().with(APPLICATIONS, addresses(site.applications(), "")));
+            default -> Page.error(Page.NOT_FOUND, "There is no resource at " + path + ". Try one of " + ADDRESSES);
+        };
+    }
+
+    private static List<String> addresses(List<ApplicationPages> applications, String path) {
+        return applications.stream()
+                .map(application -> "/applications/" + application.name() + path)
+                .toList();
+    }
+}

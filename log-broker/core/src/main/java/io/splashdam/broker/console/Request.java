@@ -1,0 +1,39 @@
+package io.splashdam.broker.console;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A GET or HEAD request.
+ *
+ * @param uri has a path that begins with a slash
+ * @param headers returns the value of a header, or null
+ */
+public record Request(URI uri, Function<String, @Nullable String> headers, InetAddress peer, boolean isTls) {
+    /** Returns the decoded segments of the path. There are none for {@code /}. */
+    public List<String> path() {
+        String path = uri.getRawPath().substring(1);
+        return path.isEmpty()
+                ? List.of()
+                : Stream.of(path.split("/", -1))
+                        .map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8))
+                        .toList();
+    }
+
+    /** Returns true for {@code /health} and {@code /ready}, which need no login and must not wait for other pages. */
+    public boolean isProbe() {
+        return uri.getRawPath().equals("/health") || uri.getRawPath().equals("/ready");
+    }
+
+    /** Returns the address of the same page on another server, which is given as {@code host:port}. */
+    public String on(String server) {
+        String query = uri.getRawQuery();
+        return (isTls ? "https://" : "http://") + server + uri.getRawPath() + (query == null ? "" : "?" + query);
+    }
+}

@@ -1,0 +1,131 @@
+package io.splashdam.broker.console;
+
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.broker.metrics.ProcessMetrics;
+import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.broker.observe.Metrics;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
+/** Holds what an HTTP server shows: a broker if the process has one, applications and connectors. Thread-safe. */
+public final class Site {
+    private final HttpUsers monitors;
+    private final String permission;
+    private final Metrics metrics;
+    private final @Nullable Supplier<Health> broker;
+    private final boolean isConsole;
+    private final Map<String, ApplicationPages> applications = new ConcurrentSkipListMap<>();
+    private final Map<String, Component> connectors = new ConcurrentSkipListMap<>();
+
+    private Site(
+            HttpUsers monitors,
+            String permission,
+            Metrics metrics,
+            @Nullable Supplier<Health> broker,
+            boolean isConsole) {
+        this.monitors = monitors;
+        this.permission = permission;
+        this.metrics = metrics;
+        this.broker = broker;
+        this.isConsole = isConsole;
+    }
+
+    /** Returns the site of a broker's console. {@code monitors} may read the metrics. */
+    public static Site ofBroker(HttpUsers monitors, Metrics metrics, Supplier<Health> health) {
+        return new Site(monitors, "DESCRIBE on the cluster", metrics, health, true);
+    }
+
+    /** Returns a site for a process without a broker. {@code monitors} have the permission to read the metrics. */
+    public static Site withoutBroker(HttpUsers monitors, String permission) {
+        Metrics metrics = new Metrics(ConsoleConfig.OF_APPLICATIONS.maxSeries());
+        metrics.add(new ProcessMetrics());
+        return new Site(monitors, permission, metrics, null, false);
+    }
+
+    /** Returns a site for another server, with the same broker but without applications and connectors. */
+    public Site withoutComponents() {
+        return new Site(monitors, permission, metrics, broker, false);
+    }
+
+    /** Adds an application in the place of any other with its name. Returns an action that removes it. */
+    public Runnable addApplication(ApplicationPages application) {
+        return add(applications, application);
+    }
+
+    /** Adds a connector like {@link #addApplication}. */
+    public Runnable addConnector(Component connector) {
+        return add(connectors, connector);
+    }
+
+    private static <C extends Component> Runnable add(Map<String, C> all, C component) {
+        all.put(component.name(), component);
+        return () -> all.remove(component.name(), component);
+    }
+
+    /**
+     * Opens a server for this site.
+     *
+     * @param requiredTls creates the engines for HTTPS, which all pages except the probes then require. If it is null,
+     *     HTTPS is optional and uses the certificate of the broker
+     * @throws IOException if that fails. The message is a single line with the address and a remedy.
+     */
+    public ConsoleFactory.Server serve(
+            InetSocketAddress address, ConsoleConfig limits, @Nullable Supplier<SSLEngine> requiredTls)
+            throws IOException {
+        String at = address.getHostString() + ":" + address.getPort();
+        if (address.isUnresolved()) {
+            throw new IOException("cannot listen on " + at + ": the host name is not known");
+        }
+        ConsoleFactory factory = ServiceLoader.load(ConsoleFactory.class)
+                .findFirst()
+                .orElseThrow(() -> new IOException("Cannot open the console on " + at
+                        + ": splashdam-server is not on the class path. Add the dependency"
+                        + " io.splashdam:splashdam-server."));
+        String loopbackName = address.getAddress().isLoopbackAddress() ? address.getHostString() : null;
+        return factory.open(address, limits, new Pages(this, loopbackName, requiredTls));
+    }
+
+    /** Returns the applications in the order of their names. */
+    public List<ApplicationPages> applications() {
+        return List.copyOf(applications.values());
+    }
+
+    /** Returns the connectors in the order of their names. */
+    public List<Component> connectors() {
+        return List.copyOf(connectors.values());
+    }
+
+    /** Returns the metrics of the process and of all components, in the Prometheus text format. */
+    public String metrics() {
+        List<MetricSource> components = new ArrayList<>(applications.values());
+        components.addAll(connectors.values());
+        return metrics.page(components);
+    }
+
+    @Nullable
+    Health brokerHealth() {
+        return broker == null ? null : broker.get();
+    }
+
+    HttpUsers monitors() {
+        return monitors;
+    }
+
+    String permission() {
+        return permission;
+    }
+
+    /** Returns true if {@code /} belongs to the broker, even if there is exactly one application. */
+    boolean isConsole() {
+        return isConsole;
+    }
+}

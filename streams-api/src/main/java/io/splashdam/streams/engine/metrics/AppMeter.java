@@ -1,0 +1,105 @@
+package io.splashdam.streams.engine.metrics;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * Sums up the meters of the tasks of an instance. The sums include tasks that have been closed, so that they never
+ * decrease.
+ *
+ * <p>Thread-safe. The lock keeps a task from being counted twice while it is closed.
+ */
+public final class AppMeter {
+    private final List<TaskMeter> tasks = new CopyOnWriteArrayList<>();
+    private final Map<String, Totals> ofClosedTasks = new HashMap<>();
+    private final InputLags lags = new InputLags();
+    private final LongAdder commits = new LongAdder();
+    private final LongAdder commitNs = new LongAdder();
+
+    /** Holds the sums of one operator. */
+    public record Totals(long records, long busyNs, long errors) {
+        /** The sums of an operator that has done nothing. */
+        public static final Totals NONE = new Totals(0, 0, 0);
+
+        Totals plus(Totals other) {
+            return new Totals(records + other.records, busyNs + other.busyNs, errors + other.errors);
+        }
+    }
+
+    /** Called before the operators of a task are created. */
+    public void add(TaskMeter task) {
+        tasks.add(task);
+    }
+
+    /** Called when a task has been closed. */
+    public synchronized void remove(TaskMeter task) {
+        if (tasks.remove(task)) {
+            addTo(ofClosedTasks, task);
+        }
+    }
+
+    /** Counts an exception of an operator that has stopped a thread. */
+    public synchronized void onFailure(String operator) {
+        ofClosedTasks.merge(operator, new Totals(0, 0, 1), Totals::plus);
+    }
+
+    /** Counts a successful commit with the time from its beginning. */
+    public void onCommitted(long elapsedNs) {
+        commits.increment();
+        commitNs.add(elapsedNs);
+    }
+
+    /** Adds time to the operators that run now. Returns false if none does. Must be called by only one thread. */
+    public boolean sample(long elapsedNs) {
+        boolean isBusy = false;
+        for (TaskMeter task : tasks) {
+            isBusy |= task.sample(elapsedNs);
+        }
+        return isBusy;
+    }
+
+    /** Returns a number that changes when records are processed. */
+    public long progress() {
+        long records = 0;
+        for (TaskMeter task : tasks) {
+            for (OperatorMeter operator : task.operators()) {
+                records += operator.records;
+            }
+        }
+        return records;
+    }
+
+    /** Returns the sums by the names of the operators. */
+    public synchronized Map<String, Totals> totals() {
+        Map<String, Totals> all = new HashMap<>(ofClosedTasks);
+        tasks.forEach(task -> addTo(all, task));
+        return all;
+    }
+
+    private static void addTo(Map<String, Totals> sums, TaskMeter task) {
+        for (OperatorMeter each : task.operators()) {
+            sums.merge(each.name, new Totals(each.records, each.busyNs, each.errors), Totals::plus);
+        }
+    }
+
+    /** Returns the open tasks. */
+    public List<TaskMeter> tasks() {
+        return new ArrayList<>(tasks);
+    }
+
+    public InputLags lags() {
+        return lags;
+    }
+
+    public long commits() {
+        return commits.sum();
+    }
+
+    public long commitNs() {
+        return commitNs.sum();
+    }
+}

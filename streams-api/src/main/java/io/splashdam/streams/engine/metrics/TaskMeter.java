@@ -1,0 +1,136 @@
+package io.splashdam.streams.engine.metrics;
+
+import io.splashdam.state.RawStore;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows other threads which operator of a task runs at the moment. They take samples, so that the task needs no clock
+ * (ADR 73).
+ *
+ * <p>Written by the thread that runs the task, without synchronization; see {@link OperatorMeter}.
+ */
+public final class TaskMeter {
+    private static final int IDLE = -1;
+
+    private final String id;
+    private final LongSupplier streamTimeMs;
+    private final Map<String, OperatorMeter> byName = new LinkedHashMap<>();
+    private final List<OperatorMeter> operators;
+    private volatile List<RawStore> stores = List.of();
+    private volatile Thread thread = Thread.currentThread();
+
+    /** An index instead of a reference, because the garbage collector has to track each write of a reference. */
+    private int running = IDLE;
+
+    private @Nullable Supplier<@Nullable String> record;
+
+    /**
+     * Identifies one call of an operator.
+     *
+     * @param number differs between the calls of the operator
+     */
+    public record Call(TaskMeter task, String operator, long number) {}
+
+    /** Creates the meter of a task that the calling thread runs. */
+    public TaskMeter(String id, List<String> nodes, LongSupplier streamTimeMs) {
+        this.id = id;
+        this.streamTimeMs = streamTimeMs;
+        nodes.forEach(node -> byName.put(node, new OperatorMeter(this, byName.size(), node)));
+        this.operators = List.copyOf(byName.values());
+    }
+
+    /** Returns the meter of a node. */
+    public OperatorMeter of(String node) {
+        OperatorMeter meter = byName.get(node);
+        if (meter == null) {
+            throw new IllegalArgumentException("Expected a node of task " + id + ", but found " + node);
+        }
+        return meter;
+    }
+
+    public void setStores(List<RawStore> opened) {
+        stores = opened;
+    }
+
+    /** Called by a thread that takes over the task. */
+    public void moveToCurrentThread() {
+        thread = Thread.currentThread();
+    }
+
+    /** Sets the function that describes the position of the current record. Other threads call it. */
+    @SuppressWarnings("ReferenceEquality")
+    public void setRecord(Supplier<@Nullable String> position) {
+        if (record != position) {
+            record = position;
+        }
+    }
+
+    void clearRecordIfIdle() {
+        if (running == IDLE) {
+            record = null;
+        }
+    }
+
+    int enter(int operator) {
+        int caller = running;
+        running = operator;
+        return caller;
+    }
+
+    void exit(int caller) {
+        running = caller;
+    }
+
+    // The following methods may be called by any thread.
+
+    /** Adds time to the operator that runs now. Returns false if none does. */
+    boolean sample(long elapsedNs) {
+        int index = running;
+        if (index != IDLE) {
+            OperatorMeter meter = operators.get(index);
+            // Only one thread takes samples.
+            meter.busyNs = meter.busyNs + elapsedNs;
+        }
+        return index != IDLE;
+    }
+
+    /** Returns the innermost call that is in progress, or null if there is none. */
+    public @Nullable Call call() {
+        int index = running;
+        return index == IDLE
+                ? null
+                : new Call(this, operators.get(index).name, operators.get(index).callNumber());
+    }
+
+    /** Describes the position of the current record in the log. Null if no record is processed, or it has none. */
+    public @Nullable String record() {
+        Supplier<@Nullable String> position = record;
+        return position == null ? null : position.get();
+    }
+
+    public Thread thread() {
+        return thread;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    public List<RawStore> stores() {
+        return stores;
+    }
+
+    /** Returns the stream time or the watermark of the task. It is negative before the first record. */
+    public long streamTimeMs() {
+        return streamTimeMs.getAsLong();
+    }
+
+    List<OperatorMeter> operators() {
+        return operators;
+    }
+}

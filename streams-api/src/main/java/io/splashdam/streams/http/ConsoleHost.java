@@ -1,0 +1,28 @@
+package io.splashdam.streams.http;
+
+import io.splashdam.broker.console.Site;
+import io.splashdam.streams.engine.app.ApplicationHost;
+import io.splashdam.streams.engine.app.Lifecycle;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/** Represents an embedded broker, on whose console the applications and connectors of the process appear. */
+public interface ConsoleHost extends ApplicationHost {
+    /** Returns what the console shows. */
+    Site site();
+
+    /** Returns the address on which the console listens, or null if {@code console.listener} is not set. */
+    @Nullable
+    InetSocketAddress consoleAddress();
+
+    @Override
+    default String advertisedAddress() {
+        InetSocketAddress address = consoleAddress();
+        return address == null ? "" : StateServer.advertisedAddress(address);
+    }
+
+    @Override
+    default Runnable show(Lifecycle app) {
+        return site().addApplication(new ShownApplication(app));
+    }
+}

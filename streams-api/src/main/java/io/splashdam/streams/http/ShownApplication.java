@@ -1,0 +1,90 @@
+package io.splashdam.streams.http;
+
+import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.console.ApplicationPages;
+import io.splashdam.broker.console.Health;
+import io.splashdam.broker.console.Page;
+import io.splashdam.broker.console.Request;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.streams.engine.app.AppQueries;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.app.StuckFunctions;
+import io.splashdam.streams.errors.InvalidStateStoreException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Presents an instance of an application on an HTTP server. Thread-safe. */
+final class ShownApplication implements ApplicationPages {
+    private static final Logger log = LoggerFactory.getLogger(ShownApplication.class);
+
+    private final Lifecycle app;
+    private final HttpUsers readers;
+
+    ShownApplication(Lifecycle app) {
+        this.app = app;
+        this.readers = AppQueries.readers(app.context().settings(), app.context().logClient());
+    }
+
+    @Override
+    public String name() {
+        return app.context().settings().applicationId();
+    }
+
+    /**
+     * An instance stays ready during later rebalances. They affect all instances at the same time, so a load balancer
+     * would have none left.
+     */
+    @Override
+    public Health health() {
+        boolean isReady = app.hasRun() && app.state().isRunningOrRebalancing();
+        return new Health(state(), app.failure() != null, isReady, problems(app), Map.of());
+    }
+
+    private String state() {
+        State state = app.state();
+        return state == State.RUNNING && app.started().activeServer() != null ? "STANDBY" : state.toString();
+    }
+
+    /** Returns the failure that has stopped an application, or else its stuck functions. */
+    static List<String> problems(Lifecycle app) {
+        Throwable failure = app.failure();
+        return failure != null
+                ? List.of(Objects.requireNonNullElse(failure.getMessage(), failure.toString()))
+                : app.stuckFunctions().current().stream()
+                        .map(StuckFunctions.Stuck::text)
+                        .toList();
+    }
+
+    @Override
+    public void writeTo(MetricPage page) {
+        new ApplicationMetrics(app, page).write(state());
+    }
+
+    @Override
+    public HttpUsers readers() {
+        return readers;
+    }
+
+    @Override
+    public boolean hasStore(String store) {
+        return app.topology().storeNames().contains(store);
+    }
+
+    @Override
+    public Page page(List<String> path, Request request) {
+        try {
+            return new RequestRouter(app).get(path, request);
+        } catch (QueryFailure e) {
+            return Page.error(e.status(), String.valueOf(e.getMessage()));
+        } catch (InvalidStateStoreException e) {
+            return Page.error(Page.UNAVAILABLE, String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            log.warn("The request {} failed", request.uri(), e);
+            return Page.error(Page.SERVER_ERROR, "The request failed: " + e);
+        }
+    }
+}
