@@ -1,5 +1,6 @@
 package io.splashdam.app;
 
+import io.splashdam.app.reset.ResetCommand;
 import io.splashdam.app.acls.AclsCommand;
 import io.splashdam.app.apply.ApplyCommand;
 import io.splashdam.app.backup.BackupCommand;
@@ -74,6 +75,7 @@ final class CommandTree {
         commands.put("sample", SampleCommand::new);
         commands.put("broker", BrokerCommand::new);
         commands.put("run", RunCommand::new);
+        commands.put("reset", ResetCommand::new);
         commands.put("cluster", ClusterCommand::new);
         commands.put("topics", TopicsCommand::new);
         commands.put("produce", ProduceCommand::new);

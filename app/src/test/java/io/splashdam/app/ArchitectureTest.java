@@ -4,6 +4,8 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import io.splashdam.app.reset.ResetCommand;
+import io.splashdam.app.run.PipelineDefinition;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -21,12 +23,13 @@ class ArchitectureTest {
             .that(describe(
                     "are not shared", slice -> !Set.of("layout", "placement").contains(slice.getNamePart(1))))
             .should()
-            .notDependOnEachOther();
+            .notDependOnEachOther()
+            .ignoreDependency(ResetCommand.class, PipelineDefinition.class);
 
     @ArchTest
     static final ArchRule onlyCommandsThatRunABrokerKnowIt = noClasses()
             .that()
-            .resideOutsideOfPackages("io.splashdam.app.server", "io.splashdam.app.run", "io.splashdam.app.demo")
+            .resideOutsideOfPackages("io.splashdam.app.server", "io.splashdam.app.run", "io.splashdam.app.reset", "io.splashdam.app.demo")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.splashdam.broker", "io.splashdam.broker.log..", "io.splashdam.broker.local..");

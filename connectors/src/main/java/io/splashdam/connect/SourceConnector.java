@@ -15,6 +15,11 @@ public interface SourceConnector {
      */
     Source open(Map<String, String> committed) throws IOException;
 
+    /** Returns what the user has to know before the source starts from its beginning again, without a full stop. */
+    default String resetAdvice() {
+        return "it reads only what its origin still has";
+    }
+
     /**
      * Returns a copy of this connector that ends when there is no more input.
      *

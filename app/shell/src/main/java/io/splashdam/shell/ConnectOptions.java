@@ -77,6 +77,12 @@ public final class ConnectOptions {
         return this;
     }
 
+    /** Ignores profiles and files, also those that the environment names, and returns these options. */
+    public ConnectOptions withoutStoredSettings() {
+        storedSettings = Map.of();
+        return this;
+    }
+
     /** Sets the address, for commands that accept it as a parameter instead of a flag. */
     public void bootstrap(String address) {
         bootstrap = address;

@@ -117,6 +117,11 @@ public record DirectoryWatch(
     }
 
     @Override
+    public String resetAdvice() {
+        return "move the files that it has read back into " + directory;
+    }
+
+    @Override
     public Source open(Map<String, String> committed) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new IOException("there is no directory " + directory + "; create it, or name another one");

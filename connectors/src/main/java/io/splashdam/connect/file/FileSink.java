@@ -29,6 +29,11 @@ public record FileSink(Path directory, String extension) implements SinkConnecto
     }
 
     @Override
+    public String resetAdvice() {
+        return "rename or delete directory " + directory + " with its hidden files, or the sink refuses to start";
+    }
+
+    @Override
     public Sink open(Context context) throws IOException {
         return FileSinkWriter.open(this, context);
     }

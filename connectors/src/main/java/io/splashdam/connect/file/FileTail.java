@@ -89,6 +89,11 @@ public record FileTail(
     }
 
     @Override
+    public String resetAdvice() {
+        return "it reads the active file again, but not the rotated ones";
+    }
+
+    @Override
     public Source open(Map<String, String> committed) throws IOException {
         return new TailSource(this, committed);
     }

@@ -57,6 +57,11 @@ public record JdbcSink(
     }
 
     @Override
+    public String resetAdvice() {
+        return "empty table " + table + "; otherwise old rows remain, and a sink without key.columns refuses to start";
+    }
+
+    @Override
     public Sink open(Context context) throws IOException {
         return JdbcSinkWriter.open(this, context);
     }

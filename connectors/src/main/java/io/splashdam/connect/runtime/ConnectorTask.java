@@ -77,6 +77,9 @@ abstract class ConnectorTask implements Runnable {
     /** Joins the election of the node that runs this connector. Returns null if the log has no elections. */
     abstract @Nullable Election joinElection();
 
+    /** Shows that this connector runs, if there is no election. Returns the action that ends this. */
+    abstract Runnable showPresence();
+
     /** Opens the external system and the log at the last committed offsets. */
     abstract void open() throws IOException;
 
@@ -163,6 +166,7 @@ abstract class ConnectorTask implements Runnable {
     @Override
     public final void run() {
         election = joinElection();
+        Runnable endPresence = election == null ? showPresence() : () -> {};
         while (targetState != TargetState.STOP) {
             if (isRestartRequested) {
                 isRestartRequested = false;
@@ -187,6 +191,7 @@ abstract class ConnectorTask implements Runnable {
         }
         releaseIfOpen();
         leaveElection();
+        endPresence.run();
         state = ConnectorState.STOPPED;
     }
 

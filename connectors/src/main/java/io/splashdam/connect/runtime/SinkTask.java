@@ -99,6 +99,11 @@ final class SinkTask extends ConnectorTask {
     }
 
     @Override
+    Runnable showPresence() {
+        return logClient.showPresence(group + "-sink");
+    }
+
+    @Override
     void open() throws IOException {
         clearPending();
         String deadLetterTopic = settings.deadLetterTopic();

@@ -1,10 +1,10 @@
 package io.splashdam.connect.runtime;
 
+import io.splashdam.streams.engine.runtime.CompactedTopic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
-import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.task.Outputs;
@@ -85,22 +85,11 @@ final class SourceOffsets {
         awaitOpenTransactions(logClient, shouldWait);
         changed.clear();
         Map<String, String> offsets = new LinkedHashMap<>();
-        try (ChangelogReader reader = logClient.changelog(topic, 0)) {
-            long at = reader.beginningOffset();
-            while (at < reader.endOffset()) {
-                at = reader.read(at, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> {
-                    String name = new String(key, keyAt, keyLength, StandardCharsets.UTF_8);
-                    if (name.startsWith(prefix)) {
-                        String partition = name.substring(prefix.length());
-                        if (valueLength < 0) {
-                            offsets.remove(partition);
-                        } else {
-                            offsets.put(partition, new String(value, valueAt, valueLength, StandardCharsets.UTF_8));
-                        }
-                    }
-                });
+        CompactedTopic.read(logClient, topic).forEach((key, offset) -> {
+            if (key.startsWith(prefix)) {
+                offsets.put(key.substring(prefix.length()), offset);
             }
-        }
+        });
         return offsets;
     }
 

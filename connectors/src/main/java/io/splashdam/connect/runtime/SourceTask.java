@@ -72,6 +72,11 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     }
 
     @Override
+    Runnable showPresence() {
+        return logClient.showPresence(applicationId + "-source-" + name);
+    }
+
+    @Override
     void open() throws IOException {
         clearPending();
         SourceOffsets.createTopic(logClient, applicationId);

@@ -87,6 +87,11 @@ final class CommittedOffsets implements GroupOffsets {
                 .thenAccept(response -> throwFirstError(group, response));
     }
 
+    @Override
+    public Runnable showMember(String group) {
+        return groups.admin().showEmbeddedMember(group);
+    }
+
     private TopicImage topic(String name) {
         TopicImage topic = image.get().topic(name);
         if (topic == null) {

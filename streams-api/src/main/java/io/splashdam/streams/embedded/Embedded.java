@@ -198,6 +198,11 @@ public final class Embedded implements LogClient {
     }
 
     @Override
+    public Runnable showPresence(String work) {
+        return client.groupOffsets().showMember(LogClient.presenceGroup(work));
+    }
+
+    @Override
     public long maxTransactionBytes() {
         return client.maxTransactionBytes();
     }

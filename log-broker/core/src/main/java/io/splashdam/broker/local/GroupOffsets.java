@@ -49,6 +49,14 @@ public interface GroupOffsets {
         return commitWithMetadata(group, Committed.of(offsets, Map.of()));
     }
 
+    /**
+     * Makes DescribeGroups report a member of this group until the returned action is run. The group itself is not
+     * changed. Has no effect on a node of a cluster.
+     */
+    default Runnable showMember(String group) {
+        return () -> {};
+    }
+
     /** Commits offsets like {@link #commit}, together with their metadata. */
     CompletableFuture<Void> commitWithMetadata(String group, Map<TopicPartition, Committed> offsets);
 }

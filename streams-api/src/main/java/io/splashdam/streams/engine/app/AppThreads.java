@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.changes.ChangeCheck;
 
+import io.splashdam.streams.engine.runtime.ResetMarker;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.KafkaStreams;
@@ -60,6 +61,7 @@ public final class AppThreads {
     private volatile @Nullable TopicWatch topicWatch;
     private @Nullable StandbyUpdateListener standbyListener;
     private volatile @Nullable Election election;
+    private Runnable endPresence = () -> {};
     private @Nullable StateDirectory directory;
     private @Nullable StoreFlushes storeFlushes;
     private @Nullable EndOfInput endOfInput;
@@ -111,6 +113,7 @@ public final class AppThreads {
      * @throws io.splashdam.streams.engine.runtime.StartFailure if a topic is missing
      */
     void prepare() {
+        deleteOutdatedStores();
         boolean isInGroup = isInGroup();
         if (config.isOn("create.missing.topics")) {
             StartChecks.createMissingTopics(topology, config, logClient);
@@ -142,10 +145,14 @@ public final class AppThreads {
             usePlan(watch.plan());
         }
         context.checkCacheSize(threads.size());
+        if (!isInGroup && election == null) {
+            endPresence = logClient.showPresence(config.applicationId());
+        }
     }
 
     /** Implements {@link Lifecycle#check}. Must be called after {@link #open}, instead of {@link #prepare}. */
     void check(Map<String, Integer> planned) {
+        deleteOutdatedStores();
         compare(planned).verify();
         expectSameExchange(Objects.requireNonNull(directory));
     }
@@ -154,6 +161,12 @@ public final class AppThreads {
     ChangeCheck compare(Map<String, Integer> planned) {
         resolveTopics(planned);
         return new ChangeCheck(topology, config, logClient);
+    }
+
+    /** Deletes stores that are from another log or older than a reset. Fails if a reset has not finished. */
+    private void deleteOutdatedStores() {
+        String generation = ResetMarker.generation(logClient, config.applicationId());
+        Objects.requireNonNull(directory).deleteStoresOfOtherLog(logClient.logId() + generation);
     }
 
     /** A topology that has only global stores needs neither a group nor stream threads. */
@@ -189,7 +202,6 @@ public final class AppThreads {
                 new StandbyReports(standbyListener),
                 this::globals);
         stores = open;
-        opened.deleteStoresOfOtherLog(logClient.logId());
         return open;
     }
 
@@ -440,6 +452,7 @@ public final class AppThreads {
 
     /** Releases the shared resources. Must be called only when no thread is running. */
     void releaseResources() {
+        endPresence.run();
         if (topicWatch != null) {
             topicWatch.close();
         }

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.changes.StoreDefinitions;
+import io.splashdam.streams.engine.runtime.ResetMarker;
 import io.splashdam.streams.engine.dsl.UserChoices;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.runtime.StartFailure;
@@ -96,7 +97,8 @@ public final class FoundSources {
 
     /** What the application has made itself; a pattern for everything does not mean that. */
     private boolean isOwn(String topic) {
-        return topic.startsWith(applicationId + "-")
-                && (topic.endsWith("-changelog") || topic.endsWith("-repartition") || topic.equals(StoreDefinitions.topic(applicationId)));
+        return topic.equals(StoreDefinitions.topic(applicationId)) || topic.equals(ResetMarker.topicOf(applicationId))
+                || (topic.startsWith(applicationId + "-")
+                        && (topic.endsWith("-changelog") || topic.endsWith("-repartition")));
     }
 }

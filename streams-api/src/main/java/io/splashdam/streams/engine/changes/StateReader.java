@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.runtime.ResetMarker;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.runtime.EngineConfig;
@@ -96,6 +97,7 @@ final class StateReader {
     private boolean isProcessed(String topic) {
         if (processed == null) {
             processed = logClient.committedMetadata(applicationId, offsets().keySet()).entrySet().stream()
+                    .filter(each -> !each.getValue().equals(ResetMarker.OFFSET_METADATA))
                     .filter(each -> !each.getValue().isEmpty() && offsets().getOrDefault(each.getKey(), 0L) > 0)
                     .map(each -> each.getKey().topic())
                     .collect(Collectors.toSet());

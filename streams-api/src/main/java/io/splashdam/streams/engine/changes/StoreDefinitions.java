@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.runtime.CompactedTopic;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutputTransaction;
@@ -26,18 +26,7 @@ public final class StoreDefinitions {
     /** Returns the definitions. The topic must exist. */
     public static Map<String, StoreDefinition> read(LogClient logClient, String applicationId) {
         Map<String, StoreDefinition> definitions = new TreeMap<>();
-        try (ChangelogReader reader = logClient.changelog(topic(applicationId), 0)) {
-            for (long at = reader.beginningOffset(); at < reader.endOffset(); at = Math.max(at, reader.beginningOffset())) {
-                at = reader.read(at, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> {
-                    String store = new String(key, keyAt, keyLength, StandardCharsets.UTF_8);
-                    if (valueLength < 0) {
-                        definitions.remove(store);
-                    } else {
-                        definitions.put(store, StoreDefinition.parse(new String(value, valueAt, valueLength, StandardCharsets.UTF_8)));
-                    }
-                });
-            }
-        }
+        CompactedTopic.read(logClient, topic(applicationId)).forEach((store, text) -> definitions.put(store, StoreDefinition.parse(text)));
         return definitions;
     }
 

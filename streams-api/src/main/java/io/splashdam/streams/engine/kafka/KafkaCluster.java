@@ -323,6 +323,11 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
+    public Runnable showPresence(String work) {
+        return new KafkaPresence(settings, LogClient.presenceGroup(work))::close;
+    }
+
+    @Override
     public Set<TopicPartition> inOpenTransactions(Set<TopicPartition> partitions) {
         return new OpenTransactions(admin).partitionsIn(partitions);
     }

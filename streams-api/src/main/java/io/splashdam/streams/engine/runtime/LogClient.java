@@ -229,6 +229,19 @@ public interface LogClient {
         return this;
     }
 
+    /**
+     * Shows that work runs which takes part neither in a group nor in an election, so that {@code splashdam reset} can
+     * refuse it. The {@link #presenceGroup} has a member until the returned action is run.
+     */
+    default Runnable showPresence(String work) {
+        return () -> {};
+    }
+
+    /** Returns the name of the group of {@link #showPresence}. */
+    static String presenceGroup(String work) {
+        return work + "-running";
+    }
+
     /** Returns those of the partitions to which an open transaction has written. */
     default Set<TopicPartition> inOpenTransactions(Set<TopicPartition> partitions) {
         return Set.of();

@@ -105,8 +105,10 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     /**
-     * Deletes the stores if they were filled from another log, because their positions are not valid for this one. Must
-     * be called before any task is opened.
+     * Deletes the stores if they were filled from another log or before a reset, because their positions are not valid
+     * now. Must be called before any task is opened.
+     *
+     * @param logId identifies the log and the last reset of the application
      */
     public void deleteStoresOfOtherLog(String logId) {
         Path file = directory.resolve("log-id");
@@ -114,6 +116,7 @@ public final class StateDirectory implements AutoCloseable {
             String before = Files.exists(file) ? Files.readString(file) : "";
             if (!before.equals(logId)) {
                 clean();
+                Files.deleteIfExists(directory.resolve("exchange"));
                 Files.writeString(file, logId);
             }
         } catch (IOException e) {

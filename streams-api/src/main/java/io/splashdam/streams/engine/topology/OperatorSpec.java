@@ -9,4 +9,9 @@ public interface OperatorSpec {
     default boolean emitsWatermarks() {
         return false;
     }
+
+    /** Returns true if the operator turns the records of its parent into a table. */
+    default boolean isTableSource() {
+        return false;
+    }
 }

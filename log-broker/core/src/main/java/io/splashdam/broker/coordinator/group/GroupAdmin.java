@@ -1,5 +1,7 @@
 package io.splashdam.broker.coordinator.group;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
 import io.splashdam.broker.coordinator.CoordinatorRuntime;
@@ -23,6 +25,9 @@ public final class GroupAdmin {
     private final ShardPartitioner partitioner;
     private final ConsumerGroupConfig config;
 
+    /** The group of each member that runs in this process. */
+    private final Map<Object, String> embeddedMembers = new ConcurrentHashMap<>();
+
     GroupAdmin(CoordinatorRuntime<GroupShard> runtime, ShardPartitioner partitioner, ConsumerGroupConfig config) {
         this.runtime = runtime;
         this.partitioner = partitioner;
@@ -33,6 +38,10 @@ public final class GroupAdmin {
     public CompletionStage<List<GroupDescription>> describeGroups(List<String> groupIds) {
         List<CompletionStage<GroupDescription>> parts = new ArrayList<>(groupIds.size());
         for (String groupId : groupIds) {
+            if (embeddedMembers.containsValue(groupId)) {
+                parts.add(CompletableFuture.completedFuture(GroupDescription.ofEmbeddedMember(groupId)));
+                continue;
+            }
             parts.add(runtime.submit(
                     partitioner.partitionFor(groupId),
                     RequestSize.BASE_BYTES,
@@ -40,6 +49,13 @@ public final class GroupAdmin {
                     error -> GroupDescription.failed(error, groupId)));
         }
         return all(parts);
+    }
+
+    /** Makes {@link #describeGroups} report a member that runs in this process, until the returned action is run. */
+    public Runnable showEmbeddedMember(String groupId) {
+        Object member = new Object();
+        embeddedMembers.put(member, groupId);
+        return () -> embeddedMembers.remove(member);
     }
 
     /** Handles ConsumerGroupDescribe. Returns one description for each group, in the order of the request. */

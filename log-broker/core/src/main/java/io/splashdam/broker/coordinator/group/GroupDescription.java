@@ -35,6 +35,11 @@ public record GroupDescription(
         return failed(error, null, groupId);
     }
 
+    static GroupDescription ofEmbeddedMember(String groupId) {
+        var member = new DescribedMember("embedded", null, "embedded", "", new byte[0], new byte[0]);
+        return new GroupDescription(ErrorCode.NONE, null, groupId, ClassicGroupState.STABLE, "consumer", "", List.of(member));
+    }
+
     static GroupDescription failed(ErrorCode error, @Nullable String message, String groupId) {
         return new GroupDescription(error, message, groupId, ClassicGroupState.DEAD, "", "", List.of());
     }

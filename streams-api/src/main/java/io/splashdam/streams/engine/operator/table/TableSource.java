@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.DropNullKeys;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -22,9 +23,24 @@ public final class TableSource implements Operator {
 
     /** Returns a factory for an operator that keeps its table in {@code store} if a downstream operator requires it. */
     public static OperatorFactory of(AggregateStore store, TableRequirements requirements) {
-        return OperatorFactory.withoutUserCode(context -> requirements.isStoreRequired()
-                ? new TableSource(new TableState(context, store, requirements), false)
-                : DropNullKeys.factory().create(context));
+        return new OperatorFactory() {
+            @Override
+            public Operator create(OperatorContext context) {
+                return requirements.isStoreRequired()
+                        ? new TableSource(new TableState(context, store, requirements), false)
+                        : DropNullKeys.factory().create(context);
+            }
+
+            @Override
+            public boolean runsUserCode() {
+                return false;
+            }
+
+            @Override
+            public boolean isTableSource() {
+                return true;
+            }
+        };
     }
 
     /**

@@ -1,0 +1,203 @@
+package io.splashdam.app.reset;
+
+import io.splashdam.connect.pipeline.TopicDefinition;
+import io.splashdam.shell.CommandFailure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.TopicPartition;
+
+/** Reads the cluster, and lists the steps of a reset. Changes nothing. */
+final class Planner {
+    private final Cluster cluster;
+    private final Scope scope;
+    private final Request request;
+    private final Journal interrupted;
+    private final Set<String> topics;
+    private final Set<String> groups;
+    private final Map<String, Set<String>> claims = new HashMap<>();
+    private final Plan plan = new Plan(Journal.empty(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+
+    /** @param interrupted the changes of earlier resets that have not finished */
+    Planner(Cluster cluster, Scope scope, Request request, Journal interrupted) {
+        this.cluster = cluster;
+        this.scope = scope;
+        this.request = request;
+        this.interrupted = interrupted;
+        this.topics = cluster.topics();
+        this.groups = cluster.groups().stream()
+                .filter(group -> group.type().orElse(GroupType.UNKNOWN) != GroupType.SHARE)
+                .map(GroupListing::groupId)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    Plan plan() {
+        scope.applications().forEach(this::deleteInternalTopics);
+        Set<String> deleted = new HashSet<>();
+        plan.journal().deleted().values().forEach(deleted::addAll);
+        scope.emptied().stream().filter(topic -> !deleted.contains(topic)).forEach(this::empty);
+        for (Stage stage : scope.reset()) {
+            Stage.Application application = stage.application();
+            if (application != null) {
+                setOffsets(stage, application);
+                step("delete state", application.stateDirectory().resolve(stage.id()), "other machines delete theirs at the next start");
+            } else if (stage.kind() == Stage.Kind.SOURCE) {
+                step("read again", stage, "into " + String.join(", ", stage.writes()));
+            } else {
+                describeSink(stage);
+            }
+            if (!stage.advice().isEmpty()) {
+                plan.notes().add(stage + ": " + stage.advice());
+            }
+        }
+        scope.unaffected().forEach(stage -> step("keep", stage, switch (stage.kind()) {
+            case SOURCE -> "position and topic stay; --reread-sources starts it again";
+            case APPLICATION -> "offsets, state and outputs stay";
+            case SINK -> "its position stays, so do not empty its target";
+        }));
+        scope.writtenAgain().forEach(topic -> plan.notes().add("topic " + topic + " keeps its records, and gets the new ones after them"));
+        noteOtherReaders();
+        return plan;
+    }
+
+    private void deleteInternalTopics(Stage stage) {
+        Set<String> known = new HashSet<>(groups);
+        Stream.concat(scope.reset().stream(), scope.unaffected().stream())
+                .filter(other -> other.application() != null)
+                .forEach(other -> known.add(other.id()));
+        topics.stream()
+                .filter(topic -> topic.endsWith(InternalTopics.DEFINITIONS))
+                .forEach(topic -> known.add(topic.substring(0, topic.length() - InternalTopics.DEFINITIONS.length())));
+        Set<String> candidates = new TreeSet<>(topics);
+        // The topics of the pipeline may have names like those of internal topics.
+        candidates.removeIf(topic -> scope.isUsed(topic) && !claims(stage.id()).contains(topic));
+        InternalTopics found = InternalTopics.of(stage.id(), candidates, known, this::claims);
+        for (String topic : found.doubtful()) {
+            String doubt = "topic " + topic + " may belong to " + stage + " or to another one";
+            if (request.emptied().contains(topic)) {
+                found.own().add(topic);
+            } else if (!request.kept().contains(topic) && namesOfTopology(stage.id()).isEmpty()) {
+                throw CommandFailure.usage(doubt, "name the pipeline file, or add --empty-topic or --keep-topic " + topic);
+            } else {
+                plan.notes().add(doubt + "; it is kept unless you add --empty-topic " + topic);
+            }
+        }
+        for (String topic : found.own()) {
+            if (request.kept().contains(topic)) {
+                throw CommandFailure.usage("--keep-topic " + topic + ": it has the state of " + stage, "remove the option");
+            }
+            step("delete topic", topic, "internal topic of " + stage.id());
+        }
+        plan.journal().deleted().put(stage.id(), found.own());
+    }
+
+    private Optional<Set<String>> namesOfTopology(String id) {
+        return Stream.concat(scope.reset().stream(), scope.unaffected().stream())
+                .filter(stage -> stage.id().equals(id))
+                .flatMap(stage -> Stream.ofNullable(stage.application()))
+                .flatMap(application -> Stream.ofNullable(application.internalTopics()))
+                .findFirst();
+    }
+
+    /** Returns the internal topics that an application has in its topology, its store definitions or its offsets. */
+    private Set<String> claims(String id) {
+        return claims.computeIfAbsent(id, unused -> {
+            Set<String> own = new HashSet<>(interrupted.deleted().getOrDefault(id, Set.of()));
+            namesOfTopology(id).ifPresent(own::addAll);
+            if (topics.contains(id + InternalTopics.DEFINITIONS)) {
+                cluster.values(id + InternalTopics.DEFINITIONS).keySet().stream()
+                        // The keys are stores, and repartition topics that were given up.
+                        .map(key -> id + "-" + key)
+                        .forEach(name -> own.add(InternalTopics.isRepartition(id, name) ? name : name + InternalTopics.CHANGELOG));
+            }
+            cluster.topicsReadBy(id).stream()
+                    .filter(topic -> InternalTopics.isRepartition(id, topic) && !scope.isUsed(topic))
+                    .forEach(own::add);
+            return own;
+        });
+    }
+
+    private void empty(String topic) {
+        Journal.Topic before = interrupted.emptied().get(topic);
+        if (before == null && !topics.contains(topic)) {
+            return;
+        }
+        Journal.Topic wanted = before != null ? before : cluster.describe(topic);
+        for (TopicDefinition declared : request.declared()) {
+            wanted = declared.name().equals(topic) ? wanted.with(declared) : wanted;
+        }
+        plan.journal().emptied().put(topic, wanted);
+        step("empty topic", topic, "created again with its settings and partitions=" + wanted.partitions());
+    }
+
+    private void setOffsets(Stage stage, Stage.Application application) {
+        Map<TopicPartition, Long> next = new HashMap<>();
+        for (String topic : new TreeSet<>(stage.reads())) {
+            if (application.globals().contains(topic)) {
+                continue;
+            }
+            Journal.Topic emptied = plan.journal().emptied().get(topic);
+            if (emptied != null) {
+                IntStream.range(0, emptied.partitions()).forEach(number -> next.put(new TopicPartition(topic, number), 0L));
+                step("set offsets", stage.id(), topic + " from its beginning");
+            } else if (topics.contains(topic)) {
+                next.putAll(start(stage, topic, application.tables().contains(topic)));
+            }
+        }
+        plan.offsets().put(stage.id(), next);
+    }
+
+    private Map<TopicPartition, Long> start(Stage stage, String topic, boolean isTable) {
+        // The old records of an output that is kept would be counted together with the new ones.
+        boolean isOutput = scope.writtenAgain().contains(topic) && !scope.mayHaveInput(topic);
+        Request.Start start = isOutput ? Request.Start.END : isTable ? Request.Start.BEGINNING : request.start();
+        Map<TopicPartition, Long> offsets = cluster.offsets(topic, start.spec());
+        step("set offsets", stage.id(), topic + " from " + start.text() + (isTable && !isOutput ? ", as a table " : " ") + offsets.values());
+        Map<TopicPartition, Long> first = cluster.offsets(topic, OffsetSpec.earliest());
+        if (!start.equals(Request.Start.END)
+                && first.entrySet().stream().anyMatch(each -> each.getValue() > 0 && each.getValue().equals(offsets.get(each.getKey())))) {
+            plan.notes().add("topic " + topic + " no longer has its records before the offsets " + first.values() + ", so the new results of " + stage.id() + " lack them");
+        }
+        return offsets;
+    }
+
+    private void describeSink(Stage sink) {
+        Set<String> unchanged = new TreeSet<>(sink.reads());
+        unchanged.removeAll(scope.emptied());
+        Set<String> again = new TreeSet<>(sink.reads());
+        again.removeAll(unchanged);
+        step("write again", sink, String.join(", ", again) + "; the reset does not change its target");
+        if (!unchanged.isEmpty()) {
+            plan.notes().add(sink + " does not write " + unchanged + " again; keep these records in its target");
+        }
+    }
+
+    private void noteOtherReaders() {
+        Set<String> others = new TreeSet<>(plan.journal().emptied().isEmpty() ? Set.of() : groups);
+        for (Stage stage : scope.reset()) {
+            others.remove(stage.application() != null ? stage.id() : request.pipelineId() + "-" + stage.id());
+        }
+        for (String group : others) {
+            Set<String> read = new TreeSet<>(cluster.topicsReadByOther(group));
+            read.retainAll(plan.journal().emptied().keySet());
+            if (!read.isEmpty()) {
+                plan.notes().add("group " + group + " also reads " + read + ", and gets the results again; reset it if it has state");
+            }
+        }
+    }
+
+    private void step(String action, Object name, String detail) {
+        plan.steps().add(new Plan.Step(action, name.toString(), detail));
+    }
+}

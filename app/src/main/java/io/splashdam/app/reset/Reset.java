@@ -1,0 +1,192 @@
+package io.splashdam.app.reset;
+
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.ResetMarker;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.runtime.StateDirectory;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.common.GroupState;
+
+/**
+ * Plans and executes a reset. Each step can be repeated.
+ *
+ * <pre>
+ *   stopped? ─► mark as pending ─► fence ─► delete topics ─► create ─► offsets ─► local state ─► mark as done
+ *                     └───────────────── the applications refuse to start ─────────────────────────┘
+ * </pre>
+ */
+final class Reset {
+    private static final long CHECK_INTERVAL_NS = 200_000_000;
+
+    /** What follows the application id in the transactional id of a thread, or of a member of the group. */
+    private static final String THREAD = "-(\\d+(-\\d+)?|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}-\\d+)";
+
+    private final Cluster cluster;
+    private final Request request;
+    private final List<Stage> stages;
+    private final PrintStream err;
+    private final Journal interrupted = Journal.empty();
+    private final Scope scope;
+
+    Reset(Cluster cluster, Request request, List<Stage> stages, PrintStream err) {
+        this.cluster = cluster;
+        this.request = request;
+        this.stages = stages;
+        this.err = err;
+        Set<String> topics = cluster.topics();
+        Stream.concat(Stream.of(request.pipelineId()), stages.stream().filter(stage -> stage.application() != null).map(Stage::id))
+                .map(ResetMarker::topicOf)
+                .filter(topics::contains)
+                .distinct()
+                .forEach(topic -> interrupted.addPending(cluster.values(topic).getOrDefault(ResetMarker.KEY, "")));
+        for (String topic : request.emptied()) {
+            if (!topics.contains(topic) && !interrupted.emptied().containsKey(topic) && interrupted.deleted().values().stream().noneMatch(own -> own.contains(topic))) {
+                throw CommandFailure.notFound("--empty-topic " + topic + ": there is no such topic", "check the name");
+            }
+        }
+        for (String topic : request.kept()) {
+            if (!topics.contains(topic)) {
+                throw CommandFailure.notFound("--keep-topic " + topic + ": there is no such topic", "check the name");
+            }
+        }
+        this.scope = scope();
+    }
+
+    /** A reset that has not finished is completed, even if the user now asks for less. */
+    private Scope scope() {
+        Set<String> emptied = new TreeSet<>(request.emptied());
+        emptied.addAll(interrupted.emptied().keySet());
+        if (request.rereadsSources()) {
+            stages.stream().filter(stage -> stage.kind() == Stage.Kind.SOURCE).forEach(source -> emptied.addAll(source.writes()));
+        }
+        for (String topic : request.kept()) {
+            if (emptied.contains(topic)) {
+                throw CommandFailure.usage("--keep-topic " + topic + ": another option or an unfinished reset empties it", "remove the option");
+            }
+        }
+        List<Stage> selected = stages.stream()
+                .filter(stage -> stage.application() != null)
+                .filter(stage -> request.selected().isEmpty() || request.selected().contains(stage.id()) || interrupted.deleted().containsKey(stage.id()))
+                .toList();
+        return new Scope(stages, selected, emptied, request.kept());
+    }
+
+    /** Returns what {@link #execute} would do. */
+    Plan plan() {
+        Plan plan = new Planner(cluster, scope, request, interrupted).plan();
+        running().forEach(name -> plan.notes().add(name + " is running; stop it before the reset"));
+        return plan;
+    }
+
+    /**
+     * Executes the reset, and returns what it has done.
+     *
+     * @param timeoutMs how long to wait for the sessions of instances that were killed
+     */
+    Plan execute(int timeoutMs) {
+        List<StateDirectory> locked = new ArrayList<>();
+        try {
+            scope.applications().forEach(stage -> lock(stage).ifPresent(locked::add));
+            awaitStopped(timeoutMs);
+            Plan plan = new Planner(cluster, scope, request, interrupted).plan();
+            // Without applications, the progress is recorded under the id of the pipeline.
+            Set<String> marked = plan.offsets().isEmpty() ? Set.of(request.pipelineId()) : plan.offsets().keySet();
+            if (!scope.reset().isEmpty() || !scope.emptied().isEmpty()) {
+                cluster.mark(marked, plan.journal().asPending());
+                change(plan, locked);
+                cluster.mark(marked, "done " + Instant.now());
+            }
+            return plan;
+        } finally {
+            locked.forEach(StateDirectory::close);
+        }
+    }
+
+    private void change(Plan plan, List<StateDirectory> locked) {
+        try {
+            // An instance may have started before it could see the marker.
+            awaitStopped(0);
+            cluster.fence(id -> scope.reset().stream().anyMatch(stage -> isTransactionOf(stage, id)));
+            Set<String> deleted = new TreeSet<>(plan.journal().emptied().keySet());
+            plan.journal().deleted().values().forEach(deleted::addAll);
+            cluster.delete(deleted);
+            plan.journal().emptied().forEach(cluster::create);
+            plan.offsets().forEach(cluster::commit);
+            locked.forEach(StateDirectory::clean);
+        } catch (CommandFailure failure) {
+            throw new CommandFailure(failure.exitCode(), failure.line(), "the applications cannot start until the reset has been repeated");
+        }
+    }
+
+    private boolean isTransactionOf(Stage stage, String transactionalId) {
+        return stage.application() == null
+                ? transactionalId.equals(work(stage))
+                : transactionalId.matches(Pattern.quote(stage.id()) + THREAD)
+                        // Thread 0 of the application a-1 and thread 1-0 of a have the same id.
+                        && scope.unaffected().stream().noneMatch(other -> other.application() != null && other.id().length() > stage.id().length() && transactionalId.startsWith(other.id() + "-"));
+    }
+
+    /** Returns the name under which a stage takes part in elections. It is the transactional id of a connector. */
+    private String work(Stage stage) {
+        return switch (stage.kind()) {
+            case SOURCE -> request.pipelineId() + "-source-" + stage.id();
+            case APPLICATION -> stage.id();
+            case SINK -> request.pipelineId() + "-" + stage.id() + "-sink";
+        };
+    }
+
+    private static Optional<StateDirectory> lock(Stage stage) {
+        Path root = Objects.requireNonNull(stage.application()).stateDirectory();
+        try {
+            return Files.isDirectory(root.resolve(stage.id())) ? Optional.of(StateDirectory.open(root, stage.id())) : Optional.empty();
+        } catch (StartFailure e) {
+            throw e.kind() == StartFailure.Kind.LOCKED_STATE_DIRECTORY
+                    ? new CommandFailure(ExitCode.CONFLICT, stage + " is running with its state in " + root, "stop it first")
+                    : new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), "");
+        }
+    }
+
+    private void awaitStopped(int timeoutMs) {
+        long deadlineNs = System.nanoTime() + timeoutMs * 1_000_000L;
+        List<Stage> running = running();
+        if (!running.isEmpty() && timeoutMs > 0) {
+            err.println("waiting up to " + timeoutMs + " ms for " + running + " to stop");
+        }
+        while (!running.isEmpty()) {
+            if (System.nanoTime() >= deadlineNs) {
+                throw new CommandFailure(
+                        ExitCode.CONFLICT,
+                        running.get(0) + " is running",
+                        "stop all its instances; one that was killed counts until its session.timeout.ms has passed");
+            }
+            LockSupport.parkNanos(CHECK_INTERVAL_NS);
+            running = running();
+        }
+    }
+
+    private List<Stage> running() {
+        Set<String> active = cluster.groups().stream()
+                .filter(group -> group.groupState().filter(state -> state != GroupState.EMPTY && state != GroupState.DEAD).isPresent())
+                .map(GroupListing::groupId)
+                .collect(Collectors.toSet());
+        return scope.reset().stream()
+                .filter(stage -> active.contains(work(stage)) || active.contains(work(stage) + "-election") || cluster.hasMembers(LogClient.presenceGroup(work(stage))))
+                .toList();
+    }
+}

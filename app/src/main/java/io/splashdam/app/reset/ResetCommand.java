@@ -1,0 +1,204 @@
+package io.splashdam.app.reset;
+
+import io.splashdam.app.run.PipelineDefinition;
+import io.splashdam.connect.pipeline.PipelineParts;
+import io.splashdam.connect.pipeline.TopicDefinition;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.Terminal;
+import io.splashdam.shell.TimeText;
+import io.splashdam.shell.TimeoutOption;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command line of {@code splashdam reset}. */
+@Command(
+        name = "reset",
+        sortOptions = false,
+        customSynopsis = {
+            "splashdam reset FILE [--application-id ID] (--embedded DIR | --bootstrap HOST:PORT) [OPTIONS]",
+            "       splashdam reset --application-id ID (--embedded DIR | --bootstrap HOST:PORT) [OPTIONS]"
+        },
+        description = {
+            "Make a stopped pipeline or application forget its state and process its input again.",
+            "Shows the steps, and takes them with --execute. With FILE, the topics that the applications write are"
+                    + " emptied, and everything that reads them is reset too. Sources keep their positions and topics."
+                    + " Tables and files of sinks are never changed; the notes say what you have to do.",
+            ""
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  splashdam reset quakes.properties --embedded data",
+            "  splashdam reset quakes.properties --embedded data --execute",
+            "  splashdam reset quakes.properties --bootstrap broker:9092 --application-id daily --execute",
+            "  splashdam reset --application-id pages --bootstrap broker:9092 --to-datetime 2026-11-21 -o json"
+        })
+public final class ResetCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The pipeline file of `splashdam run`.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--application-id",
+            paramLabel = "ID",
+            description = "The application to reset. With FILE, its id or name; repeatable (default: all).")
+    private List<String> applicationIds = new ArrayList<>();
+
+    @Option(names = "--embedded", paramLabel = "DIR", description = "The data directory of a broker that is not running.")
+    private @Nullable String embedded;
+
+    @Option(names = {"--bootstrap", "--bootstrap-server"}, paramLabel = "HOST:PORT", description = "A cluster of Splashdam or Apache Kafka.")
+    private @Nullable String bootstrap;
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = "A client.properties with the address, TLS settings and credentials for the cluster.")
+    private @Nullable Path clientFile;
+
+    @Option(names = "--classpath", paramLabel = "JAR", description = "With FILE: as for `splashdam run`.")
+    private List<String> classpath = new ArrayList<>();
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "As for `splashdam run`. Without FILE, only state.dir. Repeatable.")
+    private List<String> settings = new ArrayList<>();
+
+    @ArgGroup(exclusive = true)
+    private Target target = new Target();
+
+    /** Where the inputs are read from; at most one is allowed. */
+    static final class Target {
+        @Option(names = "--to-earliest", description = "Read the inputs from their beginning (default).")
+        boolean isEarliest;
+
+        @Option(names = "--to-latest", description = "Read only new records. Tables are read from their beginning.")
+        boolean isLatest;
+
+        @Option(
+                names = "--to-datetime",
+                paramLabel = "TIME",
+                description = "Read from this timestamp in the log (UTC), or from a duration ago, such as P2D.")
+        @Nullable
+        String time;
+    }
+
+    @Option(names = "--reread-sources", description = "Also empty the topics of the sources, which then read their files and tables again.")
+    private boolean rereadsSources;
+
+    @Option(names = "--empty-topic", paramLabel = "NAME", description = "Also empty this topic. Repeatable.")
+    private List<String> emptied = new ArrayList<>();
+
+    @Option(names = "--keep-topic", paramLabel = "NAME", description = "Keep the records of this output, for example because others write it too. Repeatable.")
+    private List<String> kept = new ArrayList<>();
+
+    @Option(names = "--execute", description = "Execute the reset. It can be repeated after a failure.")
+    private boolean isExecuted;
+
+    @Mixin
+    private OutputOptions output = new OutputOptions();
+
+    @Mixin
+    private TimeoutOption timeout = new TimeoutOption();
+
+    /** Creates the command. */
+    public ResetCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        Plan plan;
+        try {
+            plan = file == null ? resetApplication() : resetPipeline();
+        } catch (LogAccessFailure e) {
+            throw new CommandFailure(LogAccessFailure.isTimeout(e) ? ExitCode.UNREACHABLE : ExitCode.FAILED, String.valueOf(e.getMessage()), "");
+        }
+        plan.print(terminal.out(), output.isJson(), isExecuted);
+        terminal.out().flush();
+        terminal.err().println(isExecuted ? "the reset is complete" : "nothing was changed; add --execute to reset");
+        return ExitCode.OK.number();
+    }
+
+    private Plan resetPipeline() {
+        Map<String, String> options = new HashMap<>();
+        Optional.ofNullable(embedded).ifPresent(value -> options.put("embedded", value));
+        Optional.ofNullable(bootstrap).ifPresent(value -> options.put("bootstrap", value));
+        if (!classpath.isEmpty()) {
+            options.put("classpath", String.join(File.pathSeparator, classpath));
+        }
+        PipelineDefinition definition = PipelineDefinition.read(clientFile, file, settings, options);
+        PipelineParts parts = definition.parts();
+        Request request = request(parts.id(), applicationIds.stream().map(name -> idOf(name, parts)).toList(), parts.topics());
+        Path data = definition.embedded();
+        try (Cluster cluster = data == null
+                ? new Cluster(ConnectOptions.to(String.valueOf(definition.bootstrap()), definition.clientSettings()).withFile(clientFile), timeout.ms(), () -> {})
+                : StoppedBroker.open(data, definition.brokerSettings(), timeout.ms())) {
+            return reset(cluster, request, Stages.of(parts, cluster.topics()));
+        }
+    }
+
+    private String idOf(String name, PipelineParts parts) {
+        List<String> ids = parts.applications().stream().map(each -> each.config().applicationId()).toList();
+        return ids.contains(name)
+                ? name
+                : parts.applications().stream()
+                        .filter(each -> each.name().equals(name))
+                        .map(each -> each.config().applicationId())
+                        .findFirst()
+                        .orElseThrow(() -> CommandFailure.notFound(file + " has no application " + name, "it has " + ids));
+    }
+
+    private Plan resetApplication() {
+        if (applicationIds.size() != 1) {
+            throw CommandFailure.usage("FILE or one --application-id is needed", "see `splashdam reset --help`");
+        }
+        if (embedded != null ? bootstrap != null : bootstrap == null && clientFile == null) {
+            throw CommandFailure.usage("exactly one of --embedded DIR and --bootstrap HOST:PORT is needed", "");
+        }
+        if (rereadsSources || !classpath.isEmpty()) {
+            throw CommandFailure.usage("--reread-sources and --classpath require FILE", "name the pipeline file");
+        }
+        Path state = embedded == null ? Path.of("splashdam-streams") : Path.of(embedded, "streams");
+        for (String setting : settings) {
+            if (!setting.startsWith("state.dir=")) {
+                throw CommandFailure.usage("--set " + setting + " has no effect without FILE", "only state.dir has");
+            }
+            state = Path.of(setting.substring("state.dir=".length()));
+        }
+        String id = applicationIds.get(0);
+        Request request = request(id, applicationIds, List.of());
+        var connect = new ConnectOptions().withFile(clientFile);
+        Optional.ofNullable(bootstrap).ifPresent(connect::bootstrap);
+        try (Cluster cluster = embedded == null
+                ? new Cluster(connect, timeout.ms(), () -> {})
+                : StoppedBroker.open(Path.of(embedded), Map.of(), timeout.ms())) {
+            return reset(cluster, request, List.of(Stages.of(id, state, cluster)));
+        }
+    }
+
+    private Request request(String pipelineId, List<String> selected, List<TopicDefinition> declared) {
+        Request.Start start = target.time != null
+                ? Request.Start.at(TimeText.ofOption("--to-datetime", target.time, InstantSource.system()))
+                : target.isLatest ? Request.Start.END : Request.Start.BEGINNING;
+        return new Request(pipelineId, Set.copyOf(selected), start, rereadsSources, Set.copyOf(emptied), Set.copyOf(kept), declared);
+    }
+
+    private Plan reset(Cluster cluster, Request request, List<Stage> stages) {
+        Reset reset = new Reset(cluster, request, stages, terminal.err());
+        return isExecuted ? reset.execute(timeout.ms()) : reset.plan();
+    }
+}

@@ -1,0 +1,121 @@
+package io.splashdam.app.reset;
+
+import io.splashdam.connect.SourceConnector;
+import io.splashdam.connect.pipeline.ConnectorDefinition;
+import io.splashdam.connect.pipeline.PipelineApplication;
+import io.splashdam.connect.pipeline.PipelineParts;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.ResetMarker;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the applications and connectors of a pipeline, and their topics. */
+final class Stages {
+    private Stages() {}
+
+    /**
+     * Returns the sources, applications and sinks of a pipeline, in this order.
+     *
+     * @param topics the existing topics, among which patterns select
+     */
+    static List<Stage> of(PipelineParts parts, Set<String> topics) {
+        List<Stage> stages = new ArrayList<>();
+        parts.connectors().forEach(connector -> stages.add(of(connector)));
+        parts.applications().forEach(application -> stages.add(of(application, topics)));
+        stages.sort(Comparator.comparing(Stage::kind));
+        return stages;
+    }
+
+    /**
+     * Returns an application whose topology is unknown. Its offsets show what it reads.
+     *
+     * @throws CommandFailure if the cluster does not know it
+     */
+    static Stage of(String id, Path stateDirectory, Cluster cluster) {
+        Set<String> topics = cluster.topics();
+        Set<String> reads = new TreeSet<>(cluster.topicsReadBy(id));
+        if (reads.isEmpty()
+                && !topics.contains(id + InternalTopics.DEFINITIONS)
+                && !topics.contains(ResetMarker.topicOf(id))
+                && cluster.groups().stream().noneMatch(group -> group.groupId().equals(id))) {
+            throw CommandFailure.notFound("there is no application " + id, "`splashdam groups --list` shows the ids");
+        }
+        reads.removeIf(topic -> InternalTopics.isRepartition(id, topic));
+        return new Stage(
+                Stage.Kind.APPLICATION,
+                id,
+                reads,
+                Set.of(),
+                null,
+                "without the pipeline file, its outputs keep their records, so their readers get the results twice, and"
+                        + " tables start at the same position as streams; name the file, or add --empty-topic",
+                new Stage.Application(Set.of(), Set.of(), null, stateDirectory));
+    }
+
+    private static Stage of(ConnectorDefinition connector) {
+        Set<String> topics = Set.copyOf(connector.topics());
+        String letters = connector.settings().deadLetterTopic();
+        SourceConnector source = connector.source();
+        return source != null
+                ? new Stage(Stage.Kind.SOURCE, connector.name(), Set.of(), topics, letters, source.resetAdvice(), null)
+                : new Stage(Stage.Kind.SINK, connector.name(), topics, Set.of(), letters, Objects.requireNonNull(connector.sink()).resetAdvice(), null);
+    }
+
+    private static Stage of(PipelineApplication application, Set<String> topics) {
+        String id = application.config().applicationId();
+        ProcessorTopology topology = application.topology();
+        Set<String> internal = new TreeSet<>();
+        topology.repartitions().forEach(each -> internal.add(Exchange.physical(id, each.topic())));
+        Set<String> reads = new TreeSet<>();
+        Set<String> tables = new TreeSet<>();
+        Set<String> writes = new TreeSet<>();
+        String advice = "";
+        for (SubTopology part : topology.subTopologies()) {
+            part.stores().stream().filter(StoreSpec::hasOwnChangelog).forEach(store -> internal.add(topology.changelogTopic(id, store.name())));
+            for (SourceNode source : part.sources()) {
+                List<String> inputs = inputs(source, id, topics).filter(topic -> !topology.isRepartition(topic)).toList();
+                reads.addAll(inputs);
+                if (part.childrenOf(source.name()).stream().anyMatch(child -> child instanceof ProcessorNode node && node.operator().isTableSource())) {
+                    tables.addAll(inputs);
+                }
+            }
+            for (SinkNode sink : part.sinks()) {
+                if (sink.topicExtractor() != null) {
+                    advice = "the topics that it chooses for each record keep their records unless you add --empty-topic";
+                } else if (!topology.isRepartition(sink.topic())) {
+                    writes.add(sink.topic());
+                }
+            }
+        }
+        Set<String> globals = new TreeSet<>();
+        topology.globals().forEach(part -> globals.addAll(part.sources().get(0).topics()));
+        reads.addAll(globals);
+        Path state = Path.of(String.valueOf(application.config().originals().get("state.dir")));
+        return new Stage(Stage.Kind.APPLICATION, id, reads, writes, application.deadLetterTopic(), advice, new Stage.Application(tables, globals, internal, state));
+    }
+
+    private static Stream<String> inputs(SourceNode source, String id, Set<String> topics) {
+        Pattern pattern = source.pattern();
+        return pattern == null
+                ? source.topics().stream()
+                : topics.stream()
+                        .filter(pattern.asMatchPredicate())
+                        .filter(topic -> !InternalTopics.hasInternalName(id, topic)
+                                && !topic.equals(id + InternalTopics.DEFINITIONS)
+                                && !topic.equals(ResetMarker.topicOf(id)));
+    }
+}

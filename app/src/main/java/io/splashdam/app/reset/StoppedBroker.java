@@ -1,0 +1,55 @@
+package io.splashdam.app.reset;
+
+import io.splashdam.broker.ControlPlaneFactory;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.ExitCode;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Opens a data directory with a listener on the loopback interface, so that it is reset like a cluster. */
+final class StoppedBroker {
+    private static final String NEVER_MS = "2000000000";
+
+    private StoppedBroker() {}
+
+    /**
+     * Returns a connection that also stops the broker when it is closed.
+     *
+     * @throws CommandFailure if the directory does not exist, is in use, or belongs to a cluster
+     */
+    static Cluster open(Path data, Map<String, String> given, int timeoutMs) {
+        if (!Files.exists(data.resolve("splashdam.properties"))) {
+            throw CommandFailure.notFound("--embedded " + data + " is not a data directory", "check the path");
+        }
+        if (Files.exists(data.resolve(ControlPlaneFactory.DIRECTORY))) {
+            throw CommandFailure.usage(data + " belongs to a node of a cluster", "start the cluster, and use --bootstrap");
+        }
+        Map<String, String> settings = new HashMap<>(given);
+        // The program that owns the directory may keep records and offsets for longer than the defaults do.
+        settings.put("log.retention.check.interval.ms", NEVER_MS);
+        settings.put("offsets.retention.check.interval.ms", NEVER_MS);
+        settings.put("log.cleaner.enable", "false");
+        settings.put("delete.topic.enable", "true");
+        settings.remove("console.listener");
+        Splashdam splashdam;
+        try {
+            splashdam = Splashdam.open(data, settings);
+        } catch (UncheckedIOException e) {
+            throw new CommandFailure(ExitCode.CONFLICT, String.valueOf(e.getMessage()), "");
+        }
+        try {
+            Path credentials = data.resolve(SecurityDirectory.NAME).resolve("client.properties");
+            ConnectOptions connect = ConnectOptions.to(splashdam.listen(0), Map.of());
+            return new Cluster(Files.exists(credentials) ? connect.withFile(credentials) : connect.withoutStoredSettings(), timeoutMs, splashdam::close);
+        } catch (RuntimeException e) {
+            splashdam.close();
+            throw e;
+        }
+    }
+}

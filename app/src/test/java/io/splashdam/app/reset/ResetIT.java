@@ -1,0 +1,277 @@
+package io.splashdam.app.reset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.app.CommandRun;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.file.FileSink;
+import io.splashdam.connect.runtime.ConnectRunner;
+import io.splashdam.connect.runtime.ConnectSettings;
+import io.splashdam.shell.Json;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Resets a pipeline: file ─► raw ─► p ─► words ─► p-sum ─► sums ─► table. The first id is a prefix of the second. */
+class ResetIT {
+    private static final Map<String, Long> ONCE = Map.of("a", 3L, "b", 2L, "c", 1L);
+
+    @TempDir
+    Path temp;
+
+    private String place = "";
+
+    /** Has a store with a name that makes its changelog look like one of the other application. */
+    public static final class Split {
+        public static Topology topology() {
+            StreamsBuilder builder = new StreamsBuilder();
+            KStream<String, String> words = builder.stream("raw", Consumed.with(Serdes.String(), Serdes.String()))
+                    .flatMapValues(line -> List.of(line.split(" ", -1)));
+            words.groupBy((key, word) -> word, Grouped.with("sum-words", Serdes.String(), Serdes.String()))
+                    .count(Materialized.as("sum-seen"));
+            words.selectKey((key, word) -> word).to("words", Produced.with(Serdes.String(), Serdes.String()));
+            return builder.build();
+        }
+    }
+
+    /** Counts the words. */
+    public static final class Sum {
+        public static Topology topology() {
+            StreamsBuilder builder = new StreamsBuilder();
+            builder.stream("words", Consumed.with(Serdes.String(), Serdes.String()))
+                    .groupByKey()
+                    .count(Materialized.as("word-counts"))
+                    .toStream()
+                    .mapValues((word, count) -> "{\"word\":\"" + word + "\",\"total\":" + count + "}")
+                    .to("sums", Produced.with(Serdes.String(), Serdes.String()));
+            return builder.build();
+        }
+    }
+
+    @BeforeEach
+    void writePipeline() throws IOException, SQLException {
+        Files.writeString(temp.resolve("lines"), "a b c\na b\na\n");
+        Files.write(temp.resolve("p.properties"), List.of(
+                "app.split.class=" + Split.class.getName(),
+                "app.split.application.id=p",
+                "app.sum.class=" + Sum.class.getName(),
+                "topic.words.partitions=3",
+                "topic.words.retention.ms=-1",
+                "source.in.type=file",
+                "source.in.path=" + temp.resolve("lines"),
+                "source.in.topic=raw",
+                "sink.out.type=jdbc",
+                "sink.out.topics=sums",
+                "sink.out.url=" + url(),
+                "sink.out.table=sums",
+                "sink.out.columns=word,total",
+                "sink.out.key.columns=word"));
+        sql("CREATE TABLE sums (word VARCHAR(9) PRIMARY KEY, total BIGINT)");
+        place = "--embedded " + temp.resolve("data");
+    }
+
+    @Test
+    void aPipelineGivesTheResultsOfOneRunAfterEachKindOfReset() throws Exception {
+        assertThat(run()).isEqualTo(ONCE);
+        assertThat(ok("reset FILE").out()).contains("p-sum-seen-changelog", "empty table sums", "source in");
+        assertThat(run()).as("after a reset without --execute").isEmpty();
+
+        ok("reset FILE --execute");
+        assertThat(run()).isEqualTo(ONCE);
+
+        assertThat(ok("reset FILE --application-id sum --execute").out())
+                .contains("p-sum-word-counts-changelog")
+                .doesNotContain("p-sum-seen-changelog");
+        assertThat(run()).isEqualTo(ONCE);
+
+        Files.writeString(temp.resolve("lines"), "d d\n");
+        ok("reset FILE --reread-sources --execute");
+        assertThat(run()).isEqualTo(Map.of("d", 2L));
+
+        ok("reset FILE --to-latest --keep-topic words --execute");
+        Files.writeString(temp.resolve("lines"), "d\n", StandardOpenOption.APPEND);
+        assertThat(run()).isEqualTo(Map.of("d", 1L));
+    }
+
+    @Test
+    void anIdAloneClaimsOnlyTheTopicsOfItsApplication() throws Exception {
+        run();
+
+        assertThat(deleted("p")).containsExactly("p-store-definitions", "p-sum-seen-changelog");
+        assertThat(deleted("p-sum")).containsExactly("p-sum-store-definitions", "p-sum-word-counts-changelog");
+        assertThat(command("reset --application-id q").exitCode()).isEqualTo(3);
+
+        ok("reset --application-id p-sum --execute");
+        assertThat(run()).isEqualTo(ONCE);
+    }
+
+    /** The second directory stands for another machine, whose position is before the end of the new changelog. */
+    @Test
+    void storesFromBeforeTheResetAreNotUsed() throws Exception {
+        String other = " --set state.dir=" + temp.resolve("other");
+        run(other);
+        Files.writeString(temp.resolve("lines"), "d e f g h i j k l m n o p\n");
+        ok("reset FILE --reread-sources --execute");
+        run();
+        Files.writeString(temp.resolve("lines"), "a d\n", StandardOpenOption.APPEND);
+
+        assertThat(run(other)).isEqualTo(Map.of("a", 1L, "d", 2L));
+    }
+
+    @Test
+    void anInterruptedResetPreventsTheStartUntilItIsRepeated() throws Exception {
+        run();
+        String embedded = place;
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"), Map.of("delete.topic.enable", "false"))) {
+            place = "--bootstrap " + splashdam.listen(0) + " --set state.dir=" + temp.resolve("none");
+            assertThat(command("reset FILE --execute").err()).contains("cannot start until");
+        }
+        place = embedded;
+        // A crash could have left only some of the topics.
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            List.of("sums", "p-sum-store-definitions", "p-sum-seen-changelog").forEach(splashdam.client()::deleteTopic);
+        }
+
+        assertThat(command("run FILE --exit-at-end").err()).contains("has not finished", "splashdam reset");
+        ok("reset FILE --application-id sum --execute");
+        assertThat(run()).isEqualTo(ONCE);
+    }
+
+    @Test
+    void aRunningApplicationOrConnectorIsRefused() throws Exception {
+        run();
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"), Map.of("group.initial.rebalance.delay.ms", "0"))) {
+            assertThat(command("reset FILE --execute").exitCode()).isEqualTo(5);
+            String bootstrap = splashdam.listen(0);
+            place = "--bootstrap " + bootstrap + " --set state.dir=" + temp.resolve("none");
+            for (LogClient log : List.of(Embedded.on(splashdam), KafkaCluster.at(bootstrap, Map.of()))) {
+                StreamsConfig config = StreamsConfig.of("p-sum").with("exchange", "local").with("state.dir", temp.resolve("own").toString());
+                try (KafkaStreams app = new KafkaStreams(Sum.topology(), config, log)) {
+                    app.start();
+                    assertRefused("application p-sum is running");
+                }
+                try (ConnectRunner runner = new ConnectRunner("p", log)) {
+                    runner.sink("out", List.of("sums"), FileSink.into(temp.resolve("out")), ConnectSettings.defaults());
+                    assertRefused("sink out is running");
+                }
+                log.close();
+            }
+            ok("reset FILE --execute");
+        }
+    }
+
+    /** A killed member leaves a session and an open transaction with offsets. */
+    @Test
+    @Tag("soak")
+    void aClusterIsResetAfterItsInstanceWasKilled() throws Exception {
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"), Map.of("group.initial.rebalance.delay.ms", "0"))) {
+            String bootstrap = splashdam.listen(0);
+            place = "--bootstrap " + bootstrap + " --set state.dir=" + temp.resolve("state");
+            assertThat(run()).isEqualTo(ONCE);
+            Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "transactional.id", "p-sum-" + UUID.randomUUID() + "-1", "group.id", "p-sum", "group.instance.id", "killed", "session.timeout.ms", 6000, "enable.auto.commit", false);
+            var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+            try (var member = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+                member.subscribe(List.of("raw"));
+                while (member.assignment().isEmpty()) {
+                    member.poll(Duration.ofMillis(50));
+                }
+                producer.initTransactions();
+                producer.beginTransaction();
+                producer.sendOffsetsToTransaction(Map.of(new TopicPartition("words", 0), new OffsetAndMetadata(99)), member.groupMetadata());
+            }
+
+            assertThat(ok("reset FILE --execute").out()).contains("p-sum-words-repartition");
+            assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
+            producer.close(Duration.ZERO);
+            assertThat(run()).isEqualTo(ONCE);
+        }
+    }
+
+    private void assertRefused(String message) {
+        await().pollDelay(Duration.ZERO).until(() -> ok("reset FILE").out().contains(message));
+        CommandRun refused = command("reset FILE --execute --timeout-ms 400");
+        assertThat(refused.err()).contains(message);
+        assertThat(refused.exitCode()).isEqualTo(5);
+    }
+
+    private List<String> deleted(String id) throws IOException {
+        List<String> topics = new ArrayList<>();
+        for (JsonNode step : Json.read(ok("reset -o json --application-id " + id).out()).path("steps")) {
+            if (step.path("action").asText().equals("delete topic")) {
+                topics.add(step.path("name").asText());
+            }
+        }
+        return topics;
+    }
+
+    /** Empties the table, runs the pipeline, and returns what it has written. */
+    private Map<String, Long> run(String... options) throws SQLException {
+        sql("TRUNCATE TABLE sums");
+        ok("run FILE --exit-at-end" + String.join("", options));
+        Map<String, Long> rows = new HashMap<>();
+        try (Connection connection = DriverManager.getConnection(url());
+                ResultSet found = connection.createStatement().executeQuery("SELECT word, total FROM sums")) {
+            while (found.next()) {
+                rows.put(found.getString(1), found.getLong(2));
+            }
+        }
+        return rows;
+    }
+
+    private CommandRun ok(String line) {
+        CommandRun run = command(line);
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return run;
+    }
+
+    private CommandRun command(String line) {
+        return CommandRun.of((line.replace("FILE", temp.resolve("p.properties").toString()) + " " + place).split(" ", -1));
+    }
+
+    private void sql(String statement) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url())) {
+            connection.createStatement().execute(statement);
+        }
+    }
+
+    private String url() {
+        return "jdbc:h2:mem:" + temp.getFileName() + ";DB_CLOSE_DELAY=-1";
+    }
+}

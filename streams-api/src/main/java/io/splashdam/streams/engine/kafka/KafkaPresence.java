@@ -1,0 +1,69 @@
+package io.splashdam.streams.engine.kafka;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.RangeAssignor;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.WakeupException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Is a member of a group that reads nothing, to show that this process runs. A thread of its own owns the consumer. */
+final class KafkaPresence {
+    private static final Logger log = LoggerFactory.getLogger(KafkaPresence.class);
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** If the member cannot leave in this time, its session expires. */
+    private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(300);
+
+    private final String group;
+    private final KafkaConsumer<?, ?> consumer;
+    private final Thread thread;
+
+    KafkaPresence(ClientSettings settings, String group) {
+        Map<String, Object> config = settings.member(IsolationLevel.READ_UNCOMMITTED, group, "", RangeAssignor.class, Map.of());
+        config.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
+        config.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
+        config.put(ConsumerConfig.CLIENT_ID_CONFIG, group + "-" + UUID.randomUUID());
+        this.group = group;
+        this.consumer = new KafkaConsumer<>(config);
+        this.thread = new Thread(this::run, group);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    // Clients before 4.1 have no other way to close with a timeout.
+    @SuppressWarnings("deprecation")
+    private void run() {
+        try {
+            // No topic has an empty name.
+            consumer.subscribe(Pattern.compile("^$"));
+            while (true) {
+                consumer.poll(POLL);
+            }
+        } catch (WakeupException e) {
+            log.debug("Leaving group {}", group);
+        } catch (KafkaException e) {
+            log.info("Group {} cannot be joined ({}), so `splashdam reset` cannot see this instance", group, e.getMessage());
+        } finally {
+            consumer.close(LEAVE_TIMEOUT);
+        }
+    }
+
+    /** Leaves the group. May be called by any thread, and more than once. */
+    void close() {
+        if (thread.isAlive()) {
+            consumer.wakeup();
+        }
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

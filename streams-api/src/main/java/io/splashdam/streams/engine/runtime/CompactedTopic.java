@@ -1,0 +1,31 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.state.changelog.ChangelogReader;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Reads a small compacted topic with one partition, whose keys and values are text. */
+public final class CompactedTopic {
+    private CompactedTopic() {}
+
+    /** Returns the last committed value of each key. The topic must exist. */
+    public static Map<String, String> read(LogClient logClient, String topic) {
+        Map<String, String> values = new LinkedHashMap<>();
+        try (ChangelogReader reader = logClient.changelog(topic, 0)) {
+            long at = reader.beginningOffset();
+            while (at < reader.endOffset()) {
+                at = reader.read(at, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> {
+                    String name = new String(key, keyAt, keyLength, StandardCharsets.UTF_8);
+                    if (valueLength < 0) {
+                        values.remove(name);
+                    } else {
+                        values.put(name, new String(value, valueAt, valueLength, StandardCharsets.UTF_8));
+                    }
+                });
+                at = at == ChangelogReader.DELETED ? reader.beginningOffset() : at;
+            }
+        }
+        return values;
+    }
+}
