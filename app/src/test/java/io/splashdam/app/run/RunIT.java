@@ -3,6 +3,8 @@ package io.splashdam.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.InputStream;
+import java.net.URI;
 import io.splashdam.app.Main;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
@@ -71,12 +73,16 @@ class RunIT {
                 remote.destroyForcibly().waitFor();
             }
         }
-        Process own = start(classes, "--embedded", data.toString(), "--listen", "0");
+        Process own = start(classes, "--embedded", data.toString(), "--listen", "0", "--http", "0");
         try {
             String ready = readyLine(own);
             String bootstrap = ready.replaceAll(".* kafka=(\\S+) .*", "$1");
             visit(bootstrap, "a");
             awaitCounts(bootstrap, Map.of("a", 3L, "b", 1L));
+            String http = ready.replaceAll(".* http=(\\S+) .*", "http://$1");
+            assertThat(get(http + "/ready")).contains("\"ready\":true", "\"name\":\"Visits\"");
+            assertThat(get(http + "/metrics")).contains("splashdam_operator_records_total", "splashdam_healthy 1");
+            assertThat(get(http + "/stores/counts/a")).contains("\"value\":3");
             stop(own);
         } finally {
             own.destroyForcibly().waitFor();
@@ -92,6 +98,12 @@ class RunIT {
         assertThat(run.waitFor()).isEqualTo(2);
         assertThat(read(temp.resolve("run.err"))).contains("did you mean processing.guarantee?");
         assertThat(data).doesNotExist();
+    }
+
+    private static String get(String url) throws Exception {
+        try (InputStream body = URI.create(url).toURL().openStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     private Path compiled() throws Exception {

@@ -70,7 +70,7 @@ class SharedStateIT {
     @ParameterizedTest
     @EnumSource(Exchange.class)
     void aStandbyRedirectsToTheActiveInstance(Exchange exchange) throws Exception {
-        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+        try (Splashdam splashdam = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "0"))) {
             splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
             try (var writer = TopicWriter.of(splashdam, "rows", Serdes.String(), Serdes.String())) {
                 writer.write("k", "v", 1);
@@ -106,9 +106,9 @@ class SharedStateIT {
         builder.table("rows", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("table"));
         StreamsConfig config = StreamsConfig.of("shared")
                 .with("state.dir", temp.resolve(name))
-                .with("exchange", exchange.name())
-                .with("num.standby.replicas", exchange == Exchange.LOCAL ? 0 : 1);
-        return new KafkaStreams(builder.build(), config, cluster);
+                .with("exchange", exchange.name());
+        return new KafkaStreams(
+                builder.build(), exchange == Exchange.LOCAL ? config : config.with("num.standby.replicas", 1), cluster);
     }
 
     private static void write(Splashdam splashdam) {

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
  * functions (ADR 73). Thread-safe.
  */
 final class AppMonitor {
-    private static final long SAMPLE_INTERVAL_NS = 20_000_000;
+    private static final long SAMPLE_INTERVAL_NS = 40_000_000;
     private static final long IDLE_INTERVAL_NS = 250_000_000;
 
     /** Samples become rare when nothing has been processed for this time. */
