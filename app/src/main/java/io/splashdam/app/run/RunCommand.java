@@ -1,6 +1,5 @@
 package io.splashdam.app.run;
 
-import picocli.CommandLine.Mixin;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
 import java.io.File;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -101,7 +101,8 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--http",
             paramLabel = "[HOST:]PORT",
-            description = "Serve /health, /ready, /metrics, /topology and the stores: curl 127.0.0.1:PORT/stores/counts/river")
+            description =
+                    "Serve /health, /ready, /metrics, /topology and the stores: curl 127.0.0.1:PORT/stores/counts/river")
     @Nullable
     String http;
 
@@ -126,8 +127,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--plan",
-            description = "Print which state would be kept, new, changed and given up, and exit: with 5 if a start would"
-                    + " be refused for that. Changes nothing.")
+            description =
+                    "Print which state would be kept, new, changed and given up, and exit: with 5 if a start would"
+                            + " be refused for that. Changes nothing.")
     boolean isPlanning;
 
     @Mixin
@@ -162,7 +164,8 @@ public final class RunCommand implements Callable<Integer> {
             throw PipelineSettings.usage("--keep-windows requires --exit-at-end");
         }
         if (isPlanning ? print != null : output.isJson()) {
-            throw PipelineSettings.usage(isPlanning ? "--plan and --print exclude each other" : "-o json requires --plan");
+            throw PipelineSettings.usage(
+                    isPlanning ? "--plan and --print exclude each other" : "-o json requires --plan");
         }
         PipelineDefinition definition = PipelineDefinition.of(settings());
         if (print != null) {
@@ -170,7 +173,13 @@ public final class RunCommand implements Callable<Integer> {
             out.flush();
             return 0;
         }
-        return new Runner(out, definition, isEnding, !isKeepingWindows, isPlanning ? new PlanReport(out, output.isJson()) : null).run();
+        return new Runner(
+                        out,
+                        definition,
+                        isEnding,
+                        !isKeepingWindows,
+                        isPlanning ? new PlanReport(out, output.isJson()) : null)
+                .run();
     }
 
     PipelineSettings settings() {

@@ -1,18 +1,17 @@
 package io.splashdam.app.run;
 
-import java.nio.file.Files;
-import io.splashdam.streams.DroppedRecords;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.connect.pipeline.PipelineApplication;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.connect.pipeline.Pipeline;
+import io.splashdam.connect.pipeline.PipelineApplication;
 import io.splashdam.connect.pipeline.PipelineEnd;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.connect.runtime.ConnectorStatus;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
+import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
@@ -22,6 +21,7 @@ import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.http.StateServer;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +56,12 @@ final class Runner {
      * @param closesWindows true if the last windows are closed in that case
      * @param planReport if not null, it gets what a run would do with the state, and nothing runs
      */
-    Runner(PrintStream out, PipelineDefinition definition, boolean isEnding, boolean closesWindows, @Nullable PlanReport planReport) {
+    Runner(
+            PrintStream out,
+            PipelineDefinition definition,
+            boolean isEnding,
+            boolean closesWindows,
+            @Nullable PlanReport planReport) {
         this.planReport = planReport;
         this.out = out;
         this.definition = definition;
@@ -109,7 +114,10 @@ final class Runner {
 
     private void warnOfUnusedSettings() {
         if (definition.embedded() == null) {
-            definition.brokerSettings().keySet().forEach(key -> log.warn("broker.{} has no effect without --embedded", key));
+            definition
+                    .brokerSettings()
+                    .keySet()
+                    .forEach(key -> log.warn("broker.{} has no effect without --embedded", key));
         }
         if (definition.parts().applications().isEmpty()) {
             definition.settings().shared().keySet().stream()
@@ -125,7 +133,9 @@ final class Runner {
 
     private void runEmbedded(PipelineParts parts, Path data) throws InterruptedException {
         // A plan creates no directory.
-        try (Splashdam splashdam = planReport != null && !Files.exists(data) ? Splashdam.inMemory() : Splashdam.open(data, definition.brokerSettings())) {
+        try (Splashdam splashdam = planReport != null && !Files.exists(data)
+                ? Splashdam.inMemory()
+                : Splashdam.open(data, definition.brokerSettings())) {
             splashdam.broker().config().warnings().forEach(log::warn);
             Integer port = definition.settings().listen();
             String where = port == null ? "data=" + data : "kafka=" + splashdam.listen(port) + " data=" + data;
@@ -172,7 +182,9 @@ final class Runner {
         LogClient connection =
                 logClient.withSettings(applications.isEmpty() ? definition.clientSettings() : config.originals());
         StateServer server = StateServer.start(
-                applications.size() > 1 ? config.with("application.id", definition.parts().id()) : config,
+                applications.size() > 1
+                        ? config.with("application.id", definition.parts().id())
+                        : config,
                 connection,
                 address);
         try {
@@ -220,7 +232,9 @@ final class Runner {
         for (int i = 0; i < apps.size(); i++) {
             Throwable failure = apps.get(i).failure();
             if (failure != null) {
-                String name = apps.size() == 1 ? "" : definition.parts().applications().get(i) + ": ";
+                String name = apps.size() == 1
+                        ? ""
+                        : definition.parts().applications().get(i) + ": ";
                 throw new CommandFailure(codeOf(failure), name + failure.getMessage(), "");
             }
         }
@@ -239,10 +253,11 @@ final class Runner {
     /** The log has the first example and a remedy for each of these lines. */
     private void printDropped(List<KafkaStreams> apps) {
         for (int i = 0; i < apps.size(); i++) {
-            String name = apps.size() == 1 ? "" : definition.parts().applications().get(i) + ": ";
+            String name =
+                    apps.size() == 1 ? "" : definition.parts().applications().get(i) + ": ";
             for (DroppedRecords dropped : apps.get(i).droppedRecords()) {
-                print(name + "dropped records=" + dropped.count() + " cause=" + dropped.cause().id() + " operator="
-                        + dropped.label());
+                print(name + "dropped records=" + dropped.count() + " cause="
+                        + dropped.cause().id() + " operator=" + dropped.label());
             }
         }
     }

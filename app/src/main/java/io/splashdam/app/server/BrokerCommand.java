@@ -1,6 +1,5 @@
 package io.splashdam.app.server;
 
-import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.ControlPlaneFactory;
@@ -9,6 +8,7 @@ import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.config.ListenerConfig;
+import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.server.Preloading;
 import io.splashdam.shell.CommandFailure;
@@ -278,7 +278,9 @@ public final class BrokerCommand implements Callable<Integer> {
 
     private void printReady(List<Listener> listeners, ConsoleFactory.@Nullable Server atConsole, Path data) {
         String pages = atConsole == null ? "" : " console=http://" + address(atConsole.host(), atConsole.port());
-        String kafka = listeners.stream().map(listener -> address(listener.host(), listener.port())).collect(Collectors.joining(","));
+        String kafka = listeners.stream()
+                .map(listener -> address(listener.host(), listener.port()))
+                .collect(Collectors.joining(","));
         printReady("kafka=" + kafka + pages, data);
     }
 

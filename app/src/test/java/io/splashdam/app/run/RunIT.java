@@ -3,13 +3,13 @@ package io.splashdam.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.InputStream;
-import java.net.URI;
 import io.splashdam.app.Main;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import java.io.BufferedReader;
 import java.io.File;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

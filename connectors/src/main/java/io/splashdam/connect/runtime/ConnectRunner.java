@@ -1,13 +1,13 @@
 package io.splashdam.connect.runtime;
 
-import java.util.ArrayList;
 import io.splashdam.broker.console.Site;
-import io.splashdam.streams.http.ConsoleHost;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SourceConnector;
 import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.http.ConsoleHost;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

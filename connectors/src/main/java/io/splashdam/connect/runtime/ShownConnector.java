@@ -47,18 +47,30 @@ record ShownConnector(String pipeline, ConnectorTask task) implements Component 
     public void writeTo(MetricPage page) {
         ConnectorStatus status = task.status();
         page.gauge("splashdam_connector_state", "Always 1. The label has the state that /health shows.")
-                .add(1, labels("type", status.isSource() ? "source" : "sink", "state", status.state().toString()));
+                .add(
+                        1,
+                        labels(
+                                "type",
+                                status.isSource() ? "source" : "sink",
+                                "state",
+                                status.state().toString()));
         page.counter("splashdam_connector_records_total", "Records that have been copied and committed.")
                 .add(status.records(), labels());
-        page.counter("splashdam_connector_rejected_records_total", "Bad records that were skipped or became dead letters.")
+        page.counter(
+                        "splashdam_connector_rejected_records_total",
+                        "Bad records that were skipped or became dead letters.")
                 .add(status.rejected(), labels());
         page.counter("splashdam_connector_retries_total", "Attempts after temporary failures.")
                 .add(status.retries(), labels());
         lags(status, METRICS_TIMEOUT_MS).forEach((input, lag) -> {
             String[] labels = labels("topic", input.topic(), "partition", String.valueOf(input.partition()));
-            page.gauge("splashdam_connector_lag_records", "Offsets between the next record that a sink writes and the high watermark.")
+            page.gauge(
+                            "splashdam_connector_lag_records",
+                            "Offsets between the next record that a sink writes and the high watermark.")
                     .addDetail(lag.records(), labels);
-            page.gauge("splashdam_connector_lag_seconds", "For how long that record has been waiting, or 0 if there is none.")
+            page.gauge(
+                            "splashdam_connector_lag_seconds",
+                            "For how long that record has been waiting, or 0 if there is none.")
                     .addDetail(lag.waitingMs() / MS_PER_SECOND, labels);
         });
     }

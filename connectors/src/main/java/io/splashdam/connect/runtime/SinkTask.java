@@ -1,12 +1,12 @@
 package io.splashdam.connect.runtime;
 
-import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RejectedRecords;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Sink;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SinkRecord;
+import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.runtime.Election;

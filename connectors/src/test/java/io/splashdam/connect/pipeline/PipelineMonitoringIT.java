@@ -66,7 +66,9 @@ class PipelineMonitoringIT {
                 .count(Materialized.as("counts"))
                 .toStream()
                 .mapValues(count -> count.toString())
-                .to(Sinks.of("out", FileSink.into(temp.resolve("out"))), Produced.with(Serdes.String(), Serdes.String()));
+                .to(
+                        Sinks.of("out", FileSink.into(temp.resolve("out"))),
+                        Produced.with(Serdes.String(), Serdes.String()));
         StreamsConfig config = StreamsConfig.of("words")
                 .with("state.dir", temp.resolve("state"))
                 .with("default.key.serde", Serdes.String());
@@ -78,7 +80,8 @@ class PipelineMonitoringIT {
             assertThat(page)
                     .contains("splashdam_connector_records_total{pipeline=\"words\",connector=\"lines\"} 4\n")
                     .containsPattern("splashdam_store_entries.*store=\"counts\"} 2\n")
-                    .containsPattern("splashdam_operator_info.*call=\"count \\(PipelineMonitoringIT.java:\\d+\\)\"} 1\n")
+                    .containsPattern(
+                            "splashdam_operator_info.*call=\"count \\(PipelineMonitoringIT.java:\\d+\\)\"} 1\n")
                     .containsPattern("splashdam_operator_dropped_records_total.*cause=\"null_key\"} 1\n")
                     .containsPattern("splashdam_application_commits_total.* [1-9]");
             String documented = Files.readString(Path.of("../docs/operations.md"))
@@ -123,8 +126,13 @@ class PipelineMonitoringIT {
             ConnectSettings settings = ConnectSettings.parse(Map.of("errors.retry.delay.max.ms", "50"));
             connectors.sink("table", List.of("rows"), context -> new FailingSink(), settings);
 
-            await().atMost(SOON).untilAsserted(() -> assertThat(get(at, "/health").body())
-                    .contains("\"status\":\"ok\"", "\"name\":\"copy-table\"", "\"lag\":3", "the database is down"));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(get(at, "/health").body())
+                            .contains(
+                                    "\"status\":\"ok\"",
+                                    "\"name\":\"copy-table\"",
+                                    "\"lag\":3",
+                                    "the database is down"));
             assertThat(get(at, "/ready").statusCode()).isEqualTo(200);
             assertThat(get(at, "/metrics").body())
                     .contains("process_cpu_seconds_total")

@@ -1,7 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.console.ConsoleFactory;
-import io.splashdam.broker.console.Site;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -9,6 +7,8 @@ import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.ListenerConfig;
+import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.console.Site;
 import io.splashdam.broker.controller.BrokerConfigChanges;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.GroupConfigChanges;

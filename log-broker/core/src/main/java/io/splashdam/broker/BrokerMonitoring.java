@@ -1,14 +1,13 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.console.ConsoleFactory;
-import io.splashdam.broker.console.Site;
-import java.net.InetSocketAddress;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.console.Site;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.log.PartitionLog;
@@ -26,6 +25,7 @@ import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.Ring;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.Deque;
 import java.util.function.Supplier;
@@ -54,7 +54,11 @@ final class BrokerMonitoring {
     private ConsoleFactory.@Nullable Server console;
 
     private BrokerMonitoring(
-            BrokerConfig config, HttpUsers users, InstantSource clock, Partitions partitions, Supplier<ClusterImage> image) {
+            BrokerConfig config,
+            HttpUsers users,
+            InstantSource clock,
+            Partitions partitions,
+            Supplier<ClusterImage> image) {
         this.config = config;
         this.clock = clock;
         this.startedMs = clock.millis();

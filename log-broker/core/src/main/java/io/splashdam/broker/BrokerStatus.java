@@ -1,14 +1,14 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.console.Health;
-import java.util.Map;
 import io.splashdam.broker.Problem.Kind;
+import io.splashdam.broker.console.Health;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.LogDirectory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

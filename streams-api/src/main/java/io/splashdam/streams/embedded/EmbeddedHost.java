@@ -1,12 +1,12 @@
 package io.splashdam.streams.embedded;
 
-import io.splashdam.broker.console.Site;
-import io.splashdam.broker.console.ConsoleFactory;
-import java.net.InetSocketAddress;
-import io.splashdam.streams.http.ConsoleHost;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.console.Site;
 import io.splashdam.streams.engine.runtime.HostBroker;
+import io.splashdam.streams.http.ConsoleHost;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

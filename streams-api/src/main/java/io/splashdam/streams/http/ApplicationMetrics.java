@@ -1,9 +1,9 @@
 package io.splashdam.streams.http;
 
-import io.splashdam.streams.DroppedRecords;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricPage.Family;
 import io.splashdam.state.RawStore;
+import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StuckFunctions.Stuck;
 import io.splashdam.streams.engine.metrics.AppMeter;
@@ -37,7 +37,9 @@ final class ApplicationMetrics {
                 .add(1, labels("state", state));
         page.counter("splashdam_application_commits_total", "Successful commits of all threads.")
                 .add(meter.commits(), labels());
-        page.counter("splashdam_application_commit_seconds_total", "Time from the beginning to the end of these commits.")
+        page.counter(
+                        "splashdam_application_commit_seconds_total",
+                        "Time from the beginning to the end of these commits.")
                 .add(meter.commitNs() / NS_PER_SECOND, labels());
         Map<String, Totals> totals = meter.totals();
         operators().forEach(name -> operator(name, totals.getOrDefault(name, Totals.NONE)));
@@ -45,7 +47,9 @@ final class ApplicationMetrics {
                 "splashdam_operator_dropped_records_total",
                 "Records that the operator has dropped. The log has the first example.");
         for (DroppedRecords each : app.context().metrics().drops().all()) {
-            dropped.add(each.count(), labels("operator", each.operator(), "cause", each.cause().id()));
+            dropped.add(
+                    each.count(),
+                    labels("operator", each.operator(), "cause", each.cause().id()));
         }
         lags();
         meter.tasks().forEach(this::task);
@@ -62,7 +66,9 @@ final class ApplicationMetrics {
     private void operator(String name, Totals totals) {
         String[] labels = labels("operator", name);
         String call = app.topology().nodeCallSite(name).map(CallSite::toString).orElse("");
-        page.gauge("splashdam_operator_info", "Always 1. The label call has the method, file and line that added the operator.")
+        page.gauge(
+                        "splashdam_operator_info",
+                        "Always 1. The label call has the method, file and line that added the operator.")
                 .add(1, labels("operator", name, "call", call));
         page.counter("splashdam_operator_records_total", "Records that the operator has received.")
                 .add(totals.records(), labels);
@@ -79,15 +85,19 @@ final class ApplicationMetrics {
                 .mapToLong(Stuck::seconds)
                 .max()
                 .orElse(0);
-        page.gauge("splashdam_operator_stuck_seconds", "Duration of a call that has not returned for 10 s or more, or 0.")
+        page.gauge(
+                        "splashdam_operator_stuck_seconds",
+                        "Duration of a call that has not returned for 10 s or more, or 0.")
                 .add(stuckSeconds, labels);
     }
 
     private void lags() {
         Family records = page.gauge(
-                "splashdam_application_lag_records", "Offsets between the next record to process and the high watermark.");
+                "splashdam_application_lag_records",
+                "Offsets between the next record to process and the high watermark.");
         Family seconds = page.gauge(
-                "splashdam_application_lag_seconds", "For how long the next record has been waiting, or 0 if there is none.");
+                "splashdam_application_lag_seconds",
+                "For how long the next record has been waiting, or 0 if there is none.");
         meter.lags()
                 .measure(app.context().logClient()::logEndOffsets, END_OFFSETS_TIMEOUT_MS)
                 .forEach((input, lag) -> {

@@ -24,8 +24,7 @@ final class Parameters {
             int equals = each.indexOf('=');
             String name = decoded(equals < 0 ? each : each.substring(0, equals));
             if (!known.contains(name)) {
-                throw new QueryFailure(
-                        Page.BAD_REQUEST, "Unknown parameter " + name + ". Expected one of " + known);
+                throw new QueryFailure(Page.BAD_REQUEST, "Unknown parameter " + name + ". Expected one of " + known);
             }
             values.put(name, equals < 0 ? "" : decoded(each.substring(equals + 1)));
         }

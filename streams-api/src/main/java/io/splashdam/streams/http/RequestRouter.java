@@ -1,8 +1,7 @@
 package io.splashdam.streams.http;
 
-
-import io.splashdam.broker.console.Request;
 import io.splashdam.broker.console.Page;
+import io.splashdam.broker.console.Request;
 import io.splashdam.state.StorePage;
 import io.splashdam.streams.engine.app.AppQueries;
 import io.splashdam.streams.engine.app.AskedStore;
@@ -88,16 +87,11 @@ final class RequestRouter {
         String format = parameters.text("format");
         return switch (format == null ? "svg" : format) {
             case "svg" ->
-                Page.of(
-                        "image/svg+xml", TopologyPicture.of(app.topology()).toSvg());
+                Page.of("image/svg+xml", TopologyPicture.of(app.topology()).toSvg());
             case "mermaid" ->
-                Page.of(
-                        "text/plain", TopologyPicture.of(app.topology()).toMermaid());
-            case "text" ->
-                Page.of("text/plain", app.topology().describe().toString());
-            default ->
-                throw new QueryFailure(
-                        Page.BAD_REQUEST, "format=" + format + ": expected svg, mermaid or text");
+                Page.of("text/plain", TopologyPicture.of(app.topology()).toMermaid());
+            case "text" -> Page.of("text/plain", app.topology().describe().toString());
+            default -> throw new QueryFailure(Page.BAD_REQUEST, "format=" + format + ": expected svg, mermaid or text");
         };
     }
 
@@ -118,7 +112,8 @@ final class RequestRouter {
     }
 
     private Page rows(AskedStore store, Request request) {
-        Parameters parameters = new Parameters(request.uri().getRawQuery(), Set.of("from", "to", "fromTime", "toTime", "limit", "next"));
+        Parameters parameters = new Parameters(
+                request.uri().getRawQuery(), Set.of("from", "to", "fromTime", "toTime", "limit", "next"));
         if (IntStream.range(0, store.owner().partitions()).noneMatch(store.owner()::has)) {
             return redirect(store, 0, request);
         }

@@ -1,11 +1,11 @@
 package io.splashdam.streams.http;
 
-import io.splashdam.broker.console.Page;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.splashdam.broker.console.Page;
 import io.splashdam.streams.serde.JsonSerde;
 
 /** Converts objects to JSON with Jackson. Objects that Jackson cannot convert are written as strings. */

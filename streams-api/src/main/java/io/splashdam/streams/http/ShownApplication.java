@@ -1,12 +1,12 @@
 package io.splashdam.streams.http;
 
-import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ApplicationPages;
 import io.splashdam.broker.console.Health;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
 import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.app.AppQueries;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StuckFunctions;
@@ -26,7 +26,8 @@ final class ShownApplication implements ApplicationPages {
 
     ShownApplication(Lifecycle app) {
         this.app = app;
-        this.readers = AppQueries.readers(app.context().settings(), app.context().logClient());
+        this.readers =
+                AppQueries.readers(app.context().settings(), app.context().logClient());
     }
 
     @Override

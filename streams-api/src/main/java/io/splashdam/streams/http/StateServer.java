@@ -1,26 +1,26 @@
 package io.splashdam.streams.http;
 
-import io.splashdam.broker.console.Site;
-import io.splashdam.broker.console.ConsoleFactory;
-import io.splashdam.broker.config.ConsoleConfig;
-import java.net.InetAddress;
-import java.util.Objects;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLEngine;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.streams.engine.app.InstanceContext;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.console.Site;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.app.AppQueries;
+import io.splashdam.streams.engine.app.InstanceContext;
+import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.settings.AppSettings;
 import java.io.IOException;
 import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.NoSuchAlgorithmException;
+import java.util.Objects;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -217,7 +217,8 @@ class MonitoringIT {
         @Override
         public void init(ProcessorContext<Void, Void> context) {
             block(place.equals("init"));
-            context.schedule(Duration.ofDays(1), PunctuationType.STREAM_TIME, time -> block(place.equals("punctuator")));
+            context.schedule(
+                    Duration.ofDays(1), PunctuationType.STREAM_TIME, time -> block(place.equals("punctuator")));
         }
 
         @Override
@@ -267,7 +268,9 @@ class MonitoringIT {
     }
 
     private static void soon(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(10)).untilAsserted(assertion);
+        await().atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(10))
+                .untilAsserted(assertion);
     }
 
     private double ofOperator(String metric, String operator) throws Exception {
@@ -279,7 +282,10 @@ class MonitoringIT {
     }
 
     private double metric(String prefix) throws Exception {
-        List<String> lines = get("/metrics", 200).lines().filter(line -> line.startsWith(prefix)).toList();
+        List<String> lines = get("/metrics", 200)
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .toList();
         assertThat(lines).as(prefix).hasSize(1);
         return Double.parseDouble(lines.get(0).substring(prefix.length()));
     }

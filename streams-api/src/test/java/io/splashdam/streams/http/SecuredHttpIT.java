@@ -196,10 +196,13 @@ class SecuredHttpIT {
     private static KafkaStreams app(LogClient log) {
         var builder = new StreamsBuilder();
         builder.stream("in").to("out");
-        return new KafkaStreams(builder.build(), StreamsConfig.of("app")
+        return new KafkaStreams(
+                builder.build(),
+                StreamsConfig.of("app")
                         .with("state.dir", directory.resolve("state"))
                         .with("default.key.serde", Serdes.String())
-                        .with("default.value.serde", Serdes.String()), log);
+                        .with("default.value.serde", Serdes.String()),
+                log);
     }
 
     private static SSLContext trusting(CertificateAuthority authority) throws Exception {

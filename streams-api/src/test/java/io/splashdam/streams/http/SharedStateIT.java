@@ -3,17 +3,15 @@ package io.splashdam.streams.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
@@ -29,6 +27,8 @@ import java.util.Map;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two instances share a table. Each can answer queries for both. */
 class SharedStateIT {
@@ -95,8 +95,11 @@ class SharedStateIT {
                 }
 
                 one.close();
-                await().atMost(Duration.ofSeconds(30)).ignoreExceptions().untilAsserted(() ->
-                        assertThat(get(client, ofTwo, "/stores/table/k").body()).contains("\"value\":\"v\""));
+                await().atMost(Duration.ofSeconds(30))
+                        .ignoreExceptions()
+                        .untilAsserted(() -> assertThat(
+                                        get(client, ofTwo, "/stores/table/k").body())
+                                .contains("\"value\":\"v\""));
             }
         }
     }
@@ -104,9 +107,8 @@ class SharedStateIT {
     private KafkaStreams withStandby(String name, Exchange exchange, LogClient cluster) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("rows", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("table"));
-        StreamsConfig config = StreamsConfig.of("shared")
-                .with("state.dir", temp.resolve(name))
-                .with("exchange", exchange.name());
+        StreamsConfig config =
+                StreamsConfig.of("shared").with("state.dir", temp.resolve(name)).with("exchange", exchange.name());
         return new KafkaStreams(
                 builder.build(), exchange == Exchange.LOCAL ? config : config.with("num.standby.replicas", 1), cluster);
     }

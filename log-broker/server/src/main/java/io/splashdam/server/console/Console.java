@@ -1,8 +1,5 @@
 package io.splashdam.server.console;
 
-import io.splashdam.broker.console.ConsoleFactory;
-import io.splashdam.broker.console.Pages;
-import java.util.concurrent.ExecutorService;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -17,9 +14,12 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.console.Pages;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 

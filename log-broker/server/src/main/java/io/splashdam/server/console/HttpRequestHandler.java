@@ -3,13 +3,6 @@ package io.splashdam.server.console;
 import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE;
 import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_URI_TOO_LONG;
 
-import io.splashdam.broker.console.Page;
-import io.splashdam.broker.console.Pages;
-import io.splashdam.broker.console.Request;
-import java.net.URI;
-import java.net.URISyntaxException;
-import org.jspecify.annotations.Nullable;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -20,17 +13,24 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.ssl.SslHandler;
 import io.splashdam.broker.access.HttpGuard;
+import io.splashdam.broker.console.Page;
+import io.splashdam.broker.console.Pages;
+import io.splashdam.broker.console.Request;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -122,7 +122,8 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private static Page refusal(Throwable cause) {
         if (cause instanceof TooLongHttpLineException) {
             return Page.error(
-                    REQUEST_URI_TOO_LONG.code(), "The request line is longer than " + Console.MAX_LINE_BYTES + " bytes");
+                    REQUEST_URI_TOO_LONG.code(),
+                    "The request line is longer than " + Console.MAX_LINE_BYTES + " bytes");
         }
         if (cause instanceof TooLongHttpHeaderException) {
             return Page.error(
@@ -135,7 +136,9 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private static void send(ChannelHandlerContext context, Page page, boolean isHead) {
         byte[] body = page.body().getBytes(StandardCharsets.UTF_8);
         FullHttpResponse response = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(page.status()), isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
+                HttpVersion.HTTP_1_1,
+                HttpResponseStatus.valueOf(page.status()),
+                isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
         response.headers()
                 .set(HttpHeaderNames.CONTENT_TYPE, page.contentType())
                 .set(HttpHeaderNames.CONTENT_LENGTH, body.length)

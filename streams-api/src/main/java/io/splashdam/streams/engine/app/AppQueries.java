@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.settings.AppSettings;
@@ -71,8 +71,6 @@ public final class AppQueries {
 
     /** Returns the users who may query the stores of an application over HTTP. */
     public static HttpUsers readers(AppSettings config, LogClient log) {
-        return config.isOn("state.server.login.required")
-                ? log.readersOf(config.applicationId())
-                : HttpUsers.EVERYONE;
+        return config.isOn("state.server.login.required") ? log.readersOf(config.applicationId()) : HttpUsers.EVERYONE;
     }
 }

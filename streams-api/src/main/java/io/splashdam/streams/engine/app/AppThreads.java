@@ -1,11 +1,9 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.changes.ChangeCheck;
-
-import io.splashdam.streams.engine.runtime.ResetMarker;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.runtime.Election;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.FollowedStores;
@@ -14,6 +12,7 @@ import io.splashdam.streams.engine.runtime.GlobalStreamThread;
 import io.splashdam.streams.engine.runtime.GroupLayout;
 import io.splashdam.streams.engine.runtime.HostTasks;
 import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.ResetMarker;
 import io.splashdam.streams.engine.runtime.StateDirectory;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.runtime.TaskPlan;

@@ -1,15 +1,15 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.changes.StatePlan;
-import io.splashdam.streams.engine.changes.StateNames;
-import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.engine.changes.StateNames;
+import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.engine.runtime.ShutdownRequest;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.StateDirectory;
@@ -81,9 +81,11 @@ public final class Lifecycle {
             throw new TopologyException("there is no source; begin with StreamsBuilder.stream(topic)");
         }
         this.context = context;
-        this.topology = StateNames.of(context.settings()).applyTo(TableFormats.apply(topology, context.settings().given()));
+        this.topology = StateNames.of(context.settings())
+                .applyTo(TableFormats.apply(topology, context.settings().given()));
         StartChecks.checkNames(this.topology, context.settings());
-        this.stuck = new StuckFunctions(context.applicationId(), context.metrics().meter(), this.topology::nodeLabel);
+        this.stuck =
+                new StuckFunctions(context.applicationId(), context.metrics().meter(), this.topology::nodeLabel);
         this.server = context.settings().text("application.server");
         // Kafka Streams reports invalid settings before the start.
         context.settings().ofMembers(this.topology);
@@ -144,7 +146,9 @@ public final class Lifecycle {
      * @param planned as in {@link #check}
      */
     public StatePlan plan(Map<String, Integer> planned) {
-        return new AppThreads(topology, context, new ThreadEvents(), restoreListener, server, stuck).compare(planned).plan();
+        return new AppThreads(topology, context, new ThreadEvents(), restoreListener, server, stuck)
+                .compare(planned)
+                .plan();
     }
 
     /** Implements {@link KafkaStreams#start}. */

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.kafka;
 
-import java.nio.charset.StandardCharsets;
 import io.splashdam.streams.engine.runtime.Election;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +49,10 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
     @Override
     public ByteBuffer subscriptionUserData(Set<String> topics) {
         byte[] server = Objects.requireNonNull(election).server().getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(Integer.BYTES + server.length).putInt(electedGeneration).put(server).flip();
+        return ByteBuffer.allocate(Integer.BYTES + server.length)
+                .putInt(electedGeneration)
+                .put(server)
+                .flip();
     }
 
     @Override
@@ -61,12 +64,17 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
         String elected = Collections.max(generations.entrySet(), Map.Entry.comparingByValue())
                 .getKey();
         var token = new TopicPartition(
-                Objects.requireNonNull(group.groupSubscription().get(elected)).topics().get(0), 0);
-        ByteBuffer data = Objects.requireNonNull(group.groupSubscription().get(elected)).userData();
+                Objects.requireNonNull(group.groupSubscription().get(elected))
+                        .topics()
+                        .get(0),
+                0);
+        ByteBuffer data =
+                Objects.requireNonNull(group.groupSubscription().get(elected)).userData();
         ByteBuffer server = data.slice(data.position() + Integer.BYTES, data.remaining() - Integer.BYTES);
         Map<String, Assignment> assignments = new HashMap<>();
         for (String member : generations.keySet()) {
-            assignments.put(member, new Assignment(member.equals(elected) ? List.of(token) : List.of(), server.duplicate()));
+            assignments.put(
+                    member, new Assignment(member.equals(elected) ? List.of(token) : List.of(), server.duplicate()));
         }
         return new GroupAssignment(assignments);
     }
@@ -76,7 +84,9 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
         boolean isElected = !assignment.partitions().isEmpty();
         electedGeneration = isElected ? metadata.generationId() : NOT_ELECTED;
         ByteBuffer data = assignment.userData();
-        String server = data == null ? "" : StandardCharsets.UTF_8.decode(data.duplicate()).toString();
+        String server = data == null
+                ? ""
+                : StandardCharsets.UTF_8.decode(data.duplicate()).toString();
         Objects.requireNonNull(election).onResult(isElected ? Election.Role.ACTIVE : Election.Role.STANDBY, server);
     }
 }

@@ -137,7 +137,9 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public LogClient withSettings(Map<String, ?> ofApplication) {
-        return ofApplication.isEmpty() ? this : new KafkaCluster(settings.withDefaults(ofApplication), host, electionTopic);
+        return ofApplication.isEmpty()
+                ? this
+                : new KafkaCluster(settings.withDefaults(ofApplication), host, electionTopic);
     }
 
     @Override

@@ -121,7 +121,9 @@ public final class Punctuations {
     }
 
     private void run(Scheduled due, long nowMs) {
-        meter.of(due.operator).run(() -> OperatorFailureHandler.run(operatorFailureHandler, due.operator, () -> due.action.accept(nowMs)));
+        meter.of(due.operator)
+                .run(() -> OperatorFailureHandler.run(
+                        operatorFailureHandler, due.operator, () -> due.action.accept(nowMs)));
         long missed = (nowMs - due.nextMs) / due.intervalMs;
         due.nextMs += (missed + 1) * due.intervalMs;
     }

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
+import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.task.Task;
 import java.util.HashMap;
 import java.util.List;

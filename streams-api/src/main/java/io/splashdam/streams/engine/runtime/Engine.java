@@ -79,7 +79,11 @@ public final class Engine implements AutoCloseable {
         this.wiring = new TaskWiring(topology, taskPlan, config, logClient, transaction, stores);
         this.taskRunner = new TaskRunner(topology, config, wiring);
         this.offsetMetadata = new OffsetMetadata(config.applicationId(), logClient, wiring);
-        this.commitCycle = new CommitCycle(transaction, store -> topology.changelogTopic(config.applicationId(), store), offsetMetadata::of, config.metrics().meter());
+        this.commitCycle = new CommitCycle(
+                transaction,
+                store -> topology.changelogTopic(config.applicationId(), store),
+                offsetMetadata::of,
+                config.metrics().meter());
         this.storeFlush = new StoreFlush(stores);
         this.groupRestore = new GroupRestore(
                 taskPlan,

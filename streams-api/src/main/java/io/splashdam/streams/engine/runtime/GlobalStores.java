@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.metrics.AppMetrics;
-import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
@@ -10,6 +8,8 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.metrics.AppMetrics;
+import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.stores.own.StoreEnvironment;
@@ -137,7 +137,8 @@ public final class GlobalStores implements AutoCloseable {
         if (unreachedEnds.isEmpty()) {
             filled.countDown();
         }
-        offsets.forEach((partition, offset) -> metrics.meter().lags().advance(partition, offset, InputLags.UNKNOWN_TIME));
+        offsets.forEach(
+                (partition, offset) -> metrics.meter().lags().advance(partition, offset, InputLags.UNKNOWN_TIME));
         return offsets;
     }
 

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.Task;

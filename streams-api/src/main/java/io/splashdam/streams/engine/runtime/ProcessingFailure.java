@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.serde.UnreadableState;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.errors.StreamsException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +48,9 @@ public final class ProcessingFailure extends StreamsException {
                 ? " (is the serde of this operator's key or value the right one?)"
                 : "";
         String place = Objects.requireNonNullElse(failure.record(), otherwise);
-        return new ProcessingFailure(failure.operator(), place + ", operator " + topology.nodeLabel(failure.operator()) + ": " + cause + hint, cause);
+        return new ProcessingFailure(
+                failure.operator(),
+                place + ", operator " + topology.nodeLabel(failure.operator()) + ": " + cause + hint,
+                cause);
     }
 }

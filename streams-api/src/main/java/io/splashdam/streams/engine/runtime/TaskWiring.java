@@ -1,9 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
-
-import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateStores;
+import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.task.LocalPartition;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Outputs;

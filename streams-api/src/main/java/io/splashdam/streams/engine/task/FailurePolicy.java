@@ -1,10 +1,8 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.DroppedRecords.Cause;
-import io.splashdam.streams.engine.operator.Drops;
-import java.util.function.Function;
 import io.splashdam.streams.engine.metrics.TaskMeter;
-import java.util.function.UnaryOperator;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFailure;
@@ -29,7 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -57,7 +57,14 @@ final class FailurePolicy implements OperatorFailureHandler {
     private final Map<String, Outputs.TopicOutput> deadLetterTopics = new HashMap<>();
     private int partitionWithoutKey;
 
-    FailurePolicy(TaskId taskId, UnaryOperator<String> labels, Function<String, Drops> drops, TaskProgress taskProgress, TaskMeter meter, ExceptionHandlers handlers, Outputs outputs) {
+    FailurePolicy(
+            TaskId taskId,
+            UnaryOperator<String> labels,
+            Function<String, Drops> drops,
+            TaskProgress taskProgress,
+            TaskMeter meter,
+            ExceptionHandlers handlers,
+            Outputs outputs) {
         this.taskId = taskId;
         this.labels = labels;
         this.drops = drops;
@@ -167,11 +174,7 @@ final class FailurePolicy implements OperatorFailureHandler {
         ProducerRecord<Object, Object> record = new ProducerRecord<>(
                 topic, null, in.timestampMs(), in.key().get(), in.value().get(), new RecordHeaders(in.headers()));
         ErrorHandlerContext context = describe(sink, in);
-        decide(
-                sink,
-                in,
-                cause,
-                () -> handlers.production().handleSerializationError(context, record, cause, origin));
+        decide(sink, in, cause, () -> handlers.production().handleSerializationError(context, record, cause, origin));
     }
 
     /**
@@ -205,11 +208,7 @@ final class FailurePolicy implements OperatorFailureHandler {
         };
     }
 
-    private void decide(
-            String sink,
-            Row in,
-            Exception cause,
-            Supplier<ProductionExceptionHandler.Response> handler) {
+    private void decide(String sink, Row in, Exception cause, Supplier<ProductionExceptionHandler.Response> handler) {
         Origin origin = in.origin();
         ProductionExceptionHandler.Response response = ask(sink, origin, cause, handler);
         if (response.result() != ProductionExceptionHandler.Result.RESUME) {

@@ -1,12 +1,11 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.metrics.TaskMeter;
-import java.util.function.Predicate;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoredHeaders;
 import io.splashdam.state.VersionChanges;
+import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorFailure;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -312,7 +312,10 @@ public final class Task implements AutoCloseable {
      * terms of {@link io.splashdam.streams.engine.operator.TaskThread#nowMs}. {@code Long.MAX_VALUE} means never.
      */
     public long nextDueMs() {
-        return deferring.values().stream().mapToLong(DeferringOperator::nextDueMs).min().orElse(Long.MAX_VALUE);
+        return deferring.values().stream()
+                .mapToLong(DeferringOperator::nextDueMs)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Returns how many times {@link #flush} must be called for a commit. */

@@ -1,14 +1,14 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.operator.Drops;
-import io.splashdam.streams.engine.metrics.TaskMeter;
-import io.splashdam.streams.engine.metrics.AppMeter;
-import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.StreamsMetrics;
+import io.splashdam.streams.engine.metrics.AppMeter;
+import io.splashdam.streams.engine.metrics.AppMetrics;
+import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.DeferringOperator;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
@@ -98,7 +98,8 @@ public final class TaskBuilder {
     public TaskBuilder(ProcessorTopology topology, SubTopology part, int partition, Environment environment) {
         this.partition = partition;
         this.taskProgress = new TaskProgress(
-                WatermarkedSubTopologies.of(topology).contains(part.id()) ? new CombinedWatermark() : null, topology::storedName);
+                WatermarkedSubTopologies.of(topology).contains(part.id()) ? new CombinedWatermark() : null,
+                topology::storedName);
         this.meter = new TaskMeter(
                 new TaskId(part.id(), partition).toString(),
                 part.nodes().stream().map(TopologyNode::name).toList(),
@@ -173,7 +174,9 @@ public final class TaskBuilder {
         AppMeter ofApplication = environment.metrics().meter();
         if (stores != null) {
             // Stores that the engine has added for itself are left out.
-            meter.setStores(part.stores().stream().map(spec -> stores.store(spec.name())).toList());
+            meter.setStores(part.stores().stream()
+                    .map(spec -> stores.store(spec.name()))
+                    .toList());
         }
         // The initialization of a processor may be stuck too.
         ofApplication.add(meter);
@@ -243,7 +246,12 @@ public final class TaskBuilder {
 
     private Drops drops(String node) {
         return drops.computeIfAbsent(
-                node, any -> new Drops(node, topology.nodeLabel(node), taskProgress, environment.metrics().drops()));
+                node,
+                any -> new Drops(
+                        node,
+                        topology.nodeLabel(node),
+                        taskProgress,
+                        environment.metrics().drops()));
     }
 
     private Output output(String node) {
@@ -262,7 +270,10 @@ public final class TaskBuilder {
         boolean isGuarded = topologyNode instanceof ProcessorNode processor
                 && processor.operator() instanceof OperatorFactory factory
                 && factory.runsUserCode();
-        topologyNode.parents().forEach(parent -> output(parent).add(topologyNode.name(), operator, meter.of(topologyNode.name()), isGuarded));
+        topologyNode
+                .parents()
+                .forEach(parent ->
+                        output(parent).add(topologyNode.name(), operator, meter.of(topologyNode.name()), isGuarded));
     }
 
     private TaskInput sourceLike(String known, String topic) {
@@ -493,16 +504,21 @@ public final class TaskBuilder {
 
         @Override
         public Codec<?> keyCodec(String store, @Nullable Serde<?> chosen) {
-            return Codecs.reporting(Codecs.forStore(
-                    environment.serdes().key(user(topology, node.name()), chosen), topology.storeTopic(applicationId(), store)), topology.storeLabel(store));
+            return Codecs.reporting(
+                    Codecs.forStore(
+                            environment.serdes().key(user(topology, node.name()), chosen),
+                            topology.storeTopic(applicationId(), store)),
+                    topology.storeLabel(store));
         }
 
         @Override
         public Codec<?> valueCodec(String store, @Nullable Serde<?> chosen) {
-            return Codecs.reporting(Codecs.forStoreValues(
-                    environment.serdes().value(user(topology, node.name()), chosen),
-                    topology.storeTopic(applicationId(), store),
-                    topology.hasHeaders(store)), topology.storeLabel(store));
+            return Codecs.reporting(
+                    Codecs.forStoreValues(
+                            environment.serdes().value(user(topology, node.name()), chosen),
+                            topology.storeTopic(applicationId(), store),
+                            topology.hasHeaders(store)),
+                    topology.storeLabel(store));
         }
 
         @Override

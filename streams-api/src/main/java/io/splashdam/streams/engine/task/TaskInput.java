@@ -1,11 +1,10 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.DroppedRecords.Cause;
-import io.splashdam.streams.engine.operator.Drops;
-import io.splashdam.streams.engine.metrics.TaskMeter;
-import io.splashdam.streams.engine.metrics.OperatorMeter;
-import java.util.function.Supplier;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
+import io.splashdam.streams.engine.metrics.TaskMeter;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
@@ -25,6 +24,7 @@ import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,12 @@ class ApplicationFrameTest {
 
     @Test
     void framesOfDriversAreSkipped() {
-        assertThat(frame("java.net.Socket", "org.postgresql.Query", "org.example.db.Lookup", "org.example.Pages", ENGINE))
+        assertThat(frame(
+                        "java.net.Socket",
+                        "org.postgresql.Query",
+                        "org.example.db.Lookup",
+                        "org.example.Pages",
+                        ENGINE))
                 .startsWith("org.example.db.Lookup.");
     }
 
