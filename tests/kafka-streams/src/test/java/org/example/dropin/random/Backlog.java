@@ -120,8 +120,10 @@ public final class Backlog {
         long middleMs = input.get(input.size() / 2).timestampMs();
         Set<String> ended = new HashSet<>();
         List<Entry> half = new ArrayList<>();
+        // Global stores are filled before the first record is processed.
+        Set<String> ofTasks = consumedTopics();
         for (Entry entry : input) {
-            if (entry.timestampMs() >= middleMs) {
+            if (entry.timestampMs() >= middleMs && ofTasks.contains(entry.topic())) {
                 ended.add(entry.topic() + entry.partition());
             } else if (!ended.contains(entry.topic() + entry.partition())) {
                 half.add(entry);

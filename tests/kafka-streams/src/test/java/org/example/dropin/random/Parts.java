@@ -113,7 +113,12 @@ final class Parts {
             settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
         }
         if (isOptimized) {
-            settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, StreamsConfig.OPTIMIZE);
+            // A store that is restored from its input gets the input's bytes, which lack the tags of its serdes.
+            settings.put(
+                    StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG,
+                    restart.isPlanned() && hasOwnSerdes
+                            ? StreamsConfig.MERGE_REPARTITION_TOPICS + "," + StreamsConfig.SINGLE_STORE_SELF_JOIN
+                            : StreamsConfig.OPTIMIZE);
         }
         return settings;
     }
@@ -255,7 +260,8 @@ final class Parts {
     }
 
     void add(KStream<String, String> stream) {
-        add(streams, changed(stream), "stream", ofStep);
+        // The optimizer may move a repartitioning, which drops null keys, before a new filter and all its children.
+        add(streams, isOptimized ? stream : changed(stream), "stream", ofStep);
     }
 
     private KStream<String, String> changed(KStream<String, String> stream) {

@@ -2,6 +2,8 @@ package io.splashdam.tests.streams.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import io.splashdam.broker.Splashdam;
@@ -202,7 +204,8 @@ class RandomBacklogIT {
                         .getMethod("overTcp", long.class, Map.class, BooleanSupplier.class);
                 results = invoke(overTcp, seed, settings, isConsumed);
             } else if (mode == Mode.CHANGED) {
-                Set<Backlog.Entry> written = Set.copyOf(first);
+                Set<Backlog.Entry> written = Collections.newSetFromMap(new IdentityHashMap<>());
+                written.addAll(first);
                 Runnable addInput = () -> broker.write(backlog.input().stream().filter(entry -> !written.contains(entry)).toList());
                 Method changed = ownApi.loadClass(BacklogRuns.InProcess.class.getName())
                         .getMethod("changed", long.class, Map.class, BooleanSupplier.class, Splashdam.class, Runnable.class);
