@@ -24,6 +24,9 @@ interface TableOrigin {
      */
     boolean sendOldValues(boolean isForced);
 
+    /** Makes the stores in which {@link #view} looks forward their changes at once, and not at the next commit. */
+    void sendEachChange();
+
     /** How another operator looks into the table; one that must be kept for that is kept from now on. */
     TableView view();
 
@@ -53,6 +56,11 @@ interface TableOrigin {
             }
 
             @Override
+            public void sendEachChange() {
+                // Lookups find the forwarded values.
+            }
+
+            @Override
             public TableView view() {
                 demand.requireStore();
                 return Suppress.view(store, buffer, above.view());
@@ -72,6 +80,11 @@ interface TableOrigin {
             public boolean sendOldValues(boolean isForced) {
                 demand.requireOldValues();
                 return true;
+            }
+
+            @Override
+            public void sendEachChange() {
+                demand.requireEachChange();
             }
 
             @Override
@@ -96,6 +109,11 @@ interface TableOrigin {
             }
 
             @Override
+            public void sendEachChange() {
+                kept.sendEachChange();
+            }
+
+            @Override
             public TableView view() {
                 return kept.view();
             }
@@ -114,6 +132,11 @@ interface TableOrigin {
             public boolean sendOldValues(boolean isForced) {
                 demand.requireOldValues();
                 return true;
+            }
+
+            @Override
+            public void sendEachChange() {
+                demand.requireEachChange();
             }
 
             @Override
@@ -141,6 +164,11 @@ interface TableOrigin {
                     demand.requireOldValues();
                 }
                 return isSent;
+            }
+
+            @Override
+            public void sendEachChange() {
+                above.sendEachChange();
             }
 
             @Override
@@ -177,6 +205,11 @@ interface TableOrigin {
             }
 
             @Override
+            public void sendEachChange() {
+                above.sendEachChange();
+            }
+
+            @Override
             public TableView view() {
                 return TableTransform.view(above.view(), maker, stores);
             }
@@ -194,14 +227,24 @@ interface TableOrigin {
     }
 
     /** A table of what two others have for the same keys. */
-    static TableOrigin joined(TableOrigin left, TableOrigin right, TableTableJoin.Join join, TableRequirements demand) {
+    static TableOrigin joined(TableOrigin left, TableOrigin right, TableTableJoin.Join join, TableRequirements demand, boolean isStored) {
         return new TableOrigin() {
             @Override
             public boolean sendOldValues(boolean isForced) {
                 left.sendOldValues(true);
                 right.sendOldValues(true);
+                if (!isStored) {
+                    // An old value is joined again with what the other side has now, which must have been forwarded.
+                    sendEachChange();
+                }
                 demand.requireOldValues();
                 return true;
+            }
+
+            @Override
+            public void sendEachChange() {
+                left.sendEachChange();
+right.sendEachChange();
             }
 
             @Override
@@ -236,6 +279,11 @@ interface TableOrigin {
                 keep();
                 demand.requireOldValues();
                 return true;
+            }
+
+            @Override
+            public void sendEachChange() {
+                demand.requireEachChange();
             }
 
             @Override

@@ -66,7 +66,7 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
                 materialized != null && materialized.keySerde() != null ? materialized.keySerde() : left.keySerde();
         Serde<R> values = materialized == null ? null : materialized.valueSerde();
         graph.builder().join(merge, left.node(), right.node());
-        TableOrigin joined = TableOrigin.joined(left.origin(), right.origin(), join, demand);
+        TableOrigin joined = TableOrigin.joined(left.origin(), right.origin(), join, demand, store != null);
         if (store == null || materialized == null) {
             addMerge(merge, joinThis, joinOther, PassThrough.factory());
             return new DslTable<>(graph, merge, keys, values, null, joined);

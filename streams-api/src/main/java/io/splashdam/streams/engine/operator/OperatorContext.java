@@ -90,6 +90,9 @@ public interface OperatorContext {
      */
     boolean isCaching();
 
+    /** Returns true in the test driver, where no cache holds a change beyond its input record. */
+    boolean commitsEachRecord();
+
     /**
      * Declares that the operator writes a table. This determines the positions that queries report for stores.
      *

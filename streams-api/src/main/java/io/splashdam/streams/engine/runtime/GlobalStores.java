@@ -186,6 +186,7 @@ public final class GlobalStores implements AutoCloseable {
                     handlers,
                     metrics,
                     false,
+ false,
                     new LocalPartitions(),
                     topic -> topic,
                     name -> name,

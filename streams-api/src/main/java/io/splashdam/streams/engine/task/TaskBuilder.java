@@ -86,6 +86,7 @@ public final class TaskBuilder {
             ExceptionHandlers handlers,
             AppMetrics metrics,
             boolean isCaching,
+            boolean commitsEachRecord,
             @Nullable LocalPartitions localPartitions,
             UnaryOperator<String> logTopic,
             Function<String, String> changelogTopic,
@@ -493,6 +494,11 @@ public final class TaskBuilder {
             if (isHeldUntilCommit) {
                 delayedStores.addHolding(node.name());
             }
+        }
+
+        @Override
+        public boolean commitsEachRecord() {
+            return environment.commitsEachRecord();
         }
 
         @Override

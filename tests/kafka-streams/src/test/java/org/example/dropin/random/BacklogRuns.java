@@ -95,16 +95,17 @@ public final class BacklogRuns {
          * names that the message proposes. Returns the stores, and the key {@code refused} in this case.
          *
          * @param addInput called before the changed topology starts
+         * @param isChanged false to leave out the filters
          */
         public static Map<String, List<String>> changed(
-                long seed, Map<String, String> settings, BooleanSupplier isConsumed, Splashdam broker, Runnable addInput) {
+                long seed, Map<String, String> settings, BooleanSupplier isConsumed, Splashdam broker, Runnable addInput, boolean isChanged) {
             Map<Integer, Set<String>> memories = new ConcurrentHashMap<>();
             Backlog original = new Backlog(seed, new Restart(memories, 0, 0));
             run(original, settings, isConsumed, broker);
             run(original, settings, isConsumed, broker);
             addInput.run();
             SplittableRandom random = new SplittableRandom(seed);
-            Backlog changed = new Backlog(seed, new Restart(memories, random.nextInt(Math.max(1, original.streamCount())), 1 + random.nextInt(8)));
+            Backlog changed = new Backlog(seed, new Restart(memories, random.nextInt(Math.max(1, original.streamCount())), isChanged ? 1 + random.nextInt(8) : 0));
             try {
                 return run(changed, settings, isConsumed, broker);
             } catch (StartFailure e) {

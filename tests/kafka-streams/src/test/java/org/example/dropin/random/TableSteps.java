@@ -39,6 +39,10 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
 
     private void filter() {
         KTable<String, String> table = parts.table();
+        if (parts.dependsOnCommits() && parts.isBehindJoin) {
+            // Kafka Streams misses a deletion if it has an old value that was never forwarded.
+            table = table.toStream().toTable();
+        }
         parts.add(
                 choices.oneIn(2)
                         ? table.filter(functions.predicate())

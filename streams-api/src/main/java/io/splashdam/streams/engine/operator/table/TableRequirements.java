@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.streams.engine.operator.OperatorContext;
+
 /**
  * Specifies what downstream operators require of a table. It is collected while the topology is built, and read when
  * the tasks are created.
@@ -9,6 +11,7 @@ package io.splashdam.streams.engine.operator.table;
 public final class TableRequirements {
     private boolean isOldValueRequired;
     private boolean isStoreRequired;
+    private boolean isEachChangeRequired;
 
     /** Requires that each change carries the value that it replaces. */
     public void requireOldValues() {
@@ -18,6 +21,16 @@ public final class TableRequirements {
     /** Returns true if changes must carry the values that they replace. */
     public boolean isOldValueRequired() {
         return isOldValueRequired;
+    }
+
+    /** Requires that a lookup never finds a value that the table has not forwarded yet. */
+    public void requireEachChange() {
+        isEachChangeRequired = true;
+    }
+
+    /** Returns true if the table may forward only the last value of each key per commit. */
+    public boolean allowsCache(OperatorContext context) {
+        return context.isCaching() && (!isEachChangeRequired || context.commitsEachRecord());
     }
 
     /** Requires that the table is kept in a store. */

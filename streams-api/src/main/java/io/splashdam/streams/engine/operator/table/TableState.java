@@ -74,7 +74,7 @@ public final class TableState {
         this.valueSerde = context.valueCodec(store.name(), store.valueSerde());
         this.output = context.output();
         this.drops = context.drops();
-        this.isCaching = context.isCaching() && store.isCached() && versions == null;
+        this.isCaching = requirements.allowsCache(context) && store.isCached() && versions == null;
         context.declareTable(store.name(), isCaching);
         this.isOldValueSent = requirements.isOldValueRequired();
         this.cached = CachedChanges.of(context, this.store);

@@ -75,14 +75,14 @@ final class WindowedTable {
         this.progress = context.progress();
         this.cached = CachedChanges.of(context, store);
         this.isOnClose = changes.emit() == Emit.ON_WINDOW_CLOSE;
-        this.isCaching = isOnClose || (context.isCaching() && spec.isCached());
+        this.isCaching = isOnClose || (changes.requirements().allowsCache(context) && spec.isCached());
         context.declareTable(spec.name(), isCaching && !isOnClose);
         this.isOldValueSent = changes.requirements().isOldValueRequired();
         if (isCaching && isOldValueSent && !isOnClose) {
             store.keepCommittedValues();
         }
         // With watermarks, closed sessions must stay closed.
-        this.mayKeepExpired = context.isCaching() && spec.isCached() && !progress.usesWatermarks();
+        this.mayKeepExpired = changes.requirements().allowsCache(context) && spec.isCached() && !progress.usesWatermarks();
         if (!isOnClose) {
             keepExpired();
         }

@@ -61,7 +61,7 @@ class RandomBacklogIT {
             "poll.ms", "20");
 
     private static final List<Mode> MODES = Stream.of(Mode.values())
-            .filter(mode -> mode != Mode.APACHE && mode.name().matches(System.getProperty("random.modes", ".*")))
+            .filter(mode -> mode != Mode.APACHE && mode != Mode.RESTARTED && mode.name().matches(System.getProperty("random.modes", ".*")))
             .toList();
 
     private final URLClassLoader relocated;
@@ -81,7 +81,10 @@ class RandomBacklogIT {
         EMBEDDED_WITH_LOCAL_EXCHANGE,
 
         /** Embedded, with either exchange. In the middle of the input, it is restarted with further operators. */
-        CHANGED
+        CHANGED,
+
+        /** The same without further operators. */
+        RESTARTED
     }
 
     RandomBacklogIT() throws Exception {
@@ -148,12 +151,14 @@ class RandomBacklogIT {
             System.out.println("Kafka Streams cannot run seed " + seed + ": " + stackTrace(e));
             return List.of(Mode.APACHE);
         }
+        // After a restart, unmatched records of a join can be forwarded some records earlier than without it.
+        boolean hasOuterJoin = backlog.toString().matches("(?s).*(OUTERSHARED|shared-join).*");
         List<Mode> failed = new ArrayList<>();
         StringBuilder report = new StringBuilder();
         for (Mode mode : MODES) {
             String difference;
             try {
-                Map<String, List<String>> compared = new TreeMap<>(expected);
+                Map<String, List<String>> compared = new TreeMap<>(mode == Mode.CHANGED && hasOuterJoin ? run(Mode.RESTARTED, seed, backlog) : expected);
                 compared.keySet().removeIf(name -> mode == Mode.CHANGED && name.startsWith("calls"));
                 difference = difference(compared, run(mode, seed, backlog));
             } catch (Exception e) {
@@ -192,7 +197,8 @@ class RandomBacklogIT {
         Path directory = state.resolve(seed + "-" + mode);
         Map<String, String> settings = new HashMap<>(settings(mode, seed));
         settings.put("state.dir", directory.toString());
-        List<Backlog.Entry> first = mode == Mode.CHANGED ? backlog.firstHalf() : backlog.input();
+        boolean isInterrupted = mode == Mode.CHANGED || mode == Mode.RESTARTED;
+        List<Backlog.Entry> first = isInterrupted ? backlog.firstHalf() : backlog.input();
         try (BacklogBroker broker = new BacklogBroker(backlog, first, seed % 2 == 0 ? 10 : 5000)) {
             BooleanSupplier isConsumed = broker::isConsumed;
             Map<String, List<String>> results;
@@ -203,13 +209,13 @@ class RandomBacklogIT {
                 Method overTcp = loader.loadClass(BacklogRuns.class.getName())
                         .getMethod("overTcp", long.class, Map.class, BooleanSupplier.class);
                 results = invoke(overTcp, seed, settings, isConsumed);
-            } else if (mode == Mode.CHANGED) {
+            } else if (isInterrupted) {
                 Set<Backlog.Entry> written = Collections.newSetFromMap(new IdentityHashMap<>());
                 written.addAll(first);
                 Runnable addInput = () -> broker.write(backlog.input().stream().filter(entry -> !written.contains(entry)).toList());
                 Method changed = ownApi.loadClass(BacklogRuns.InProcess.class.getName())
-                        .getMethod("changed", long.class, Map.class, BooleanSupplier.class, Splashdam.class, Runnable.class);
-                results = invoke(changed, seed, settings, isConsumed, broker.splashdam, addInput);
+                        .getMethod("changed", long.class, Map.class, BooleanSupplier.class, Splashdam.class, Runnable.class, boolean.class);
+                results = invoke(changed, seed, settings, isConsumed, broker.splashdam, addInput, mode == Mode.CHANGED);
                 if (results.remove("refused") != null) {
                     refusedSeeds.add(seed);
                 }
@@ -237,7 +243,7 @@ class RandomBacklogIT {
         if (mode == Mode.EMBEDDED_WITH_LOCAL_EXCHANGE) {
             settings.put("exchange", "local");
             settings.put("num.stream.threads", random.nextBoolean() ? "1" : "4");
-        } else if (mode == Mode.CHANGED) {
+        } else if (mode == Mode.CHANGED || mode == Mode.RESTARTED) {
             settings.put("exchange", random.nextBoolean() ? "local" : "topic");
         } else if (mode == Mode.EMBEDDED_WITH_TOPICS) {
             settings.put("exchange", "topic");
