@@ -32,6 +32,7 @@ class CommandLineTest {
                 "apply",
                 "backup",
                 "restore",
+                "reset",
                 "dump-log"
             })
     void helpOfEachCommandHasExamples(String command) {
@@ -132,6 +133,11 @@ class CommandLineTest {
                 "topics --list --timeout-ms 0",
                 "groups --describe",
                 "groups --delete",
+                "reset --embedded data",
+                "reset --application-id a",
+                "reset --application-id a --embedded data --to-earliest --to-latest",
+                "reset --application-id a --embedded data --to-datetime yesterday",
+                "reset --application-id a --embedded data --set num.stream.threads=2",
                 "groups --reset-offsets --group g --to-earliest",
                 "groups --reset-offsets --group g --all-topics --to-earliest --to-latest",
                 "groups --reset-offsets --group g --all-topics --to-earliest --dry-run --execute",

@@ -32,6 +32,15 @@ class GroupsAgainstBrokerIT {
         broker.close();
     }
 
+    @Test
+    void resetOffsetsWarnsOfChangelogs() {
+        String reset = "groups --reset-offsets --topic log --to-earliest --group ";
+        broker.run("topics --create --topic app-counts-changelog --partitions 1");
+
+        assertThat(broker.run(reset + "app").err()).contains("app-counts-changelog", "splashdam reset");
+        assertThat(broker.run(reset + "g").err()).doesNotContain("warning");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "--to-earliest, 0",

@@ -1,5 +1,6 @@
 package io.splashdam.app.groups;
 
+import java.util.regex.Pattern;
 import io.splashdam.app.groups.GroupRows.Listed;
 import io.splashdam.app.groups.GroupRows.Member;
 import io.splashdam.app.groups.GroupRows.Offset;
@@ -156,6 +157,17 @@ final class GroupsAdmin {
             throw new CommandFailure(
                     ExitCode.CONFLICT, "group '" + group + "' has members at " + bootstrap, "stop its consumers first");
         }
+    }
+
+    /** Returns the topics with the names of a group's changelogs, except those that fit a group with a longer id. */
+    List<String> changelogs(String group) {
+        List<String> longer = list().stream()
+                .map(other -> other.group() + "-")
+                .filter(prefix -> prefix.startsWith(group + "-") && !prefix.equals(group + "-"))
+                .toList();
+        return topics.topicsMatching(Pattern.quote(group) + "-.+-changelog", false).stream()
+                .filter(topic -> longer.stream().noneMatch(topic::startsWith))
+                .toList();
     }
 
     /** Returns the partitions for which a group has committed offsets. {@code --all-topics} selects these. */

@@ -273,6 +273,9 @@ public final class GroupsCommand implements Callable<Integer> {
         var byGroup = new TreeMap<String, List<Reset>>();
         plan.forEach(
                 r -> byGroup.computeIfAbsent(r.group(), g -> new ArrayList<>()).add(r));
+        if (execute || !export) {
+            byGroup.keySet().forEach(group -> warnOfState(admin, group));
+        }
         if (execute) {
             byGroup.keySet().forEach(admin::requireEmpty);
             byGroup.forEach(admin::apply);
@@ -284,6 +287,14 @@ public final class GroupsCommand implements Callable<Integer> {
         }
         if (!execute && !export) {
             terminal.err().println("nothing was changed; add --execute to reset the offsets");
+        }
+    }
+
+    private void warnOfState(GroupsAdmin admin, String group) {
+        List<String> changelogs = admin.changelogs(group);
+        if (!changelogs.isEmpty()) {
+            terminal.err().println("warning: group '" + group + "' keeps its state in " + changelogs + ", so records"
+                    + " that it reads again are counted twice; use `splashdam reset` to reset the state too");
         }
     }
 

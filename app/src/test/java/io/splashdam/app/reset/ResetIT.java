@@ -131,6 +131,7 @@ class ResetIT {
     }
 
     @Test
+    @Tag("soak")
     void anIdAloneClaimsOnlyTheTopicsOfItsApplication() throws Exception {
         run();
 
@@ -144,6 +145,7 @@ class ResetIT {
 
     /** The second directory stands for another machine, whose position is before the end of the new changelog. */
     @Test
+    @Tag("soak")
     void storesFromBeforeTheResetAreNotUsed() throws Exception {
         String other = " --set state.dir=" + temp.resolve("other");
         run(other);
@@ -175,6 +177,7 @@ class ResetIT {
     }
 
     @Test
+    @Tag("soak")
     void aRunningApplicationOrConnectorIsRefused() throws Exception {
         run();
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"), Map.of("group.initial.rebalance.delay.ms", "0"))) {

@@ -132,7 +132,7 @@ public final class Pipeline implements AutoCloseable {
                     && logClient.latestCommittedOffsets(id).isEmpty()) {
                 throw new StartFailure(each + " would start from the beginning as " + id + ", but application "
                         + parts.id() + " has read its input before; continue with " + each + ".application.id="
-                        + parts.id() + ", or reset application " + parts.id());
+                        + parts.id() + ", or run splashdam reset --application-id " + parts.id());
             }
         }
     }

@@ -150,7 +150,7 @@ final class TopicPlan {
         if (!differences.isEmpty()) {
             throw new StartFailure("Existing topics differ from their declarations: " + String.join("; ", differences)
                     + ". Declare the present values, or change the topics with `splashdam topics`."
-                    + " More partitions move keys to other tasks, so reset the applications in that case");
+                    + " More partitions move keys to other tasks, so run `splashdam reset` in that case");
         }
     }
 

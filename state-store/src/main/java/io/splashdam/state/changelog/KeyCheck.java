@@ -78,8 +78,7 @@ final class KeyCheck {
     private StateException otherKind(String found) {
         return new StateException("The changelog of store " + store.name() + " contains " + found
                 + ", but the topology now has a " + name(store.shape().kind())
-                + " with this name. Use another name, or reset the application (delete its changelogs, offsets and"
-                + " state directory)");
+                + " with this name. Use another name, or reset the application with `splashdam reset`");
     }
 
     private static String name(StoreShape.Kind kind) {

@@ -200,14 +200,13 @@ public final class RocksBackend implements StateBackend {
             throw new StateException("Store " + spec.name() + " in " + directory + " has used topic "
                     + stored.sourceTopic() + " as its changelog, but the topology no longer does, so the store would"
                     + " lose its rows. Set topology.optimization to all or reuse.ktable.source.topics again, or reset"
-                    + " the application (delete its changelogs, offsets and state directory)");
+                    + " the application with `splashdam reset`");
         }
         if (compatibility == StoreFormat.Compatibility.INCOMPATIBLE
                 || (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED && !spec.isLogged())) {
             throw new StateException("Store " + spec.name() + " in " + directory + " was " + stored.describe()
                     + ", but the topology now has " + expected.describe()
-                    + " with this name. Use another name, or reset the application (delete its changelogs, offsets"
-                    + " and state directory)");
+                    + " with this name. Use another name, or reset the application with `splashdam reset`");
         }
         if (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED) {
             discard(store);

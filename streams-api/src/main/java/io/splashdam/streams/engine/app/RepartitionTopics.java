@@ -59,8 +59,7 @@ final class RepartitionTopics {
                         "Repartition topic " + topic + " has " + present
                                 + " partitions, but the topology"
                                 + " needs " + partitions
-                                + ": was a source topic given more partitions? Reset the application:"
-                                + " delete its repartition topics, changelogs, offsets and state directory");
+                                + ": was a source topic given more partitions? Reset the application with `splashdam reset`");
             }
         });
     }
@@ -89,8 +88,7 @@ final class RepartitionTopics {
             if (logClient.partitionCount(topic) >= 0) {
                 throw new StartFailure("Topic " + topic + " exists: application " + applicationId
                         + " has run with exchange=topic, but exchange=local is configured; an application cannot change its"
-                        + " exchange: set exchange=topic, or reset the application: delete its repartition topics,"
-                        + " changelogs, offsets and state directory");
+                        + " exchange: set exchange=topic, or reset the application with `splashdam reset`");
             }
         }
     }

@@ -164,7 +164,7 @@ final class StartOffsets {
     private StartFailure unknown(Set<?> inputs) {
         return new StartFailure("Group " + config.applicationId() + " has no committed offset for any of " + inputs
                 + ", but its stores are not empty. The offsets may have expired, or have been deleted with their topics."
-                + " Set them again, or reset the application: delete its changelogs and its state directory");
+                + " Set them again, or reset the application with `splashdam reset`");
     }
 
     private static boolean hasState(Task task) {

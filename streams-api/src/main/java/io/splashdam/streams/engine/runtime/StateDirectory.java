@@ -138,8 +138,7 @@ public final class StateDirectory implements AutoCloseable {
                 throw new StartFailure("The stores in " + directory + " were made with exchange=" + before
                         + ", but the setting is exchange=" + wanted
                         + ". The exchange of an application cannot be changed:"
-                        + " set exchange=" + before + ", or reset the application: delete its changelogs, repartition"
-                        + " topics, offsets and state directory");
+                        + " set exchange=" + before + ", or reset the application with `splashdam reset`");
             }
         } catch (IOException e) {
             throw unusable(directory, e);

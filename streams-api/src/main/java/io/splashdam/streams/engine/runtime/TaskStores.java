@@ -68,7 +68,7 @@ final class TaskStores {
                         StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
                         "Changelog " + topic + " has " + present + " partitions, but its sub-topology has " + tasks
                                 + " tasks. The number of partitions of a source topic may have been changed. Reset the"
-                                + " application: delete its changelogs, offsets and state directory");
+                                + " application with `splashdam reset`");
             }
         });
     }

@@ -190,7 +190,7 @@ class KafkaClusterIT {
             assertThat(app.failure())
                     .isInstanceOf(StartFailure.class)
                     .hasMessageStartingWith("Group word-count has no committed offset for any of ")
-                    .hasMessageEndingWith("or reset the application: delete its changelogs and its state directory");
+                    .hasMessageEndingWith("or reset the application with `splashdam reset`");
         }
     }
 

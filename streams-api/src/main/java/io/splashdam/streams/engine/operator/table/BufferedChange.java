@@ -107,7 +107,7 @@ public record BufferedChange(
         }
         throw new StateException(
                 "Store " + store + " holds records in the format of an earlier snapshot of Splashdam,"
-                        + " or of Kafka Streams before 2.6. Reset the application: delete its changelogs, offsets and state directory");
+                        + " or of Kafka Streams before 2.6. Reset the application with `splashdam reset`");
     }
 
     private static BufferedChange read(ByteBuffer from) {

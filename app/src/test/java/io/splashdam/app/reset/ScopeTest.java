@@ -1,0 +1,61 @@
+package io.splashdam.app.reset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Checks which topics and stages a reset claims. */
+class ScopeTest {
+    private static final Stage SOURCE = new Stage(Stage.Kind.SOURCE, "in", Set.of(), Set.of("raw"), "bad", "", null);
+    private static final Stage CLEAN = application("clean", "raw", "mid");
+    private static final Stage SUM = application("sum", "mid", "sums");
+    private static final Stage ARCHIVE = new Stage(Stage.Kind.SINK, "archive", Set.of("raw"), Set.of(), null, "", null);
+    private static final List<Stage> ALL = List.of(SOURCE, CLEAN, SUM, ARCHIVE);
+
+    @Test
+    void everythingDownstreamIsReset() {
+        Scope scope = new Scope(ALL, List.of(CLEAN), Set.of(), Set.of());
+
+        assertThat(scope.reset()).containsExactly(CLEAN, SUM);
+        assertThat(scope.emptied()).containsExactly("mid", "sums");
+        assertThat(scope.writtenAgain()).as("dead letters that the source writes too").containsExactly("bad");
+    }
+
+    @Test
+    void anEmptiedTopicResetsItsWritersAndReaders() {
+        assertThat(new Scope(ALL, List.of(SUM), Set.of("mid"), Set.of()).reset()).containsExactly(CLEAN, SUM);
+        assertThat(new Scope(ALL, List.of(), Set.of("raw"), Set.of()).emptied()).containsExactly("bad", "mid", "raw", "sums");
+    }
+
+    @Test
+    void aTopicThatMayHaveInputIsNotEmptiedByDefault() {
+        Stage back = application("back", "sums", "mid");
+        Stage mixed = application("mixed", "other", "raw");
+
+        assertThatThrownBy(() -> new Scope(List.of(SUM, back), List.of(back), Set.of(), Set.of())).hasMessageContaining("--keep-topic mid");
+        assertThatThrownBy(() -> new Scope(List.of(SOURCE, mixed), List.of(mixed), Set.of(), Set.of())).hasMessageContaining("--empty-topic raw");
+    }
+
+    @Test
+    void anApplicationDoesNotClaimTheTopicsOfOneWithALongerOrShorterId() {
+        Set<String> topics = Set.of("a-x-changelog", "a-KSTREAM-MAP-0000000001-repartition", "a-store-definitions", "a-b-own-changelog", "a-b-x-changelog", "a-b-y-changelog", "a-b-store-definitions", "a-c-x-changelog", "a-out");
+        Map<String, Set<String>> claims = Map.of("a", Set.of("a-b-own-changelog"), "a-b", Set.of("a-b-x-changelog"));
+
+        InternalTopics shorter = InternalTopics.of("a", topics, claims.keySet(), claims::get);
+        InternalTopics longer = InternalTopics.of("a-b", topics, claims.keySet(), claims::get);
+
+        assertThat(shorter.own()).containsExactlyInAnyOrder("a-x-changelog", "a-KSTREAM-MAP-0000000001-repartition", "a-store-definitions", "a-b-own-changelog");
+        assertThat(shorter.doubtful()).containsExactly("a-b-y-changelog", "a-c-x-changelog");
+        assertThat(longer.own()).containsExactly("a-b-store-definitions", "a-b-x-changelog");
+        assertThat(longer.doubtful()).containsExactly("a-b-y-changelog");
+    }
+
+    private static Stage application(String id, String input, String output) {
+        var application = new Stage.Application(Set.of(), Set.of(), Set.of(), Path.of("state"));
+        return new Stage(Stage.Kind.APPLICATION, id, Set.of(input), Set.of(output), "bad", "", application);
+    }
+}
