@@ -21,6 +21,7 @@ import io.splashdam.app.quotas.QuotasCommand;
 import io.splashdam.app.reassign.ReassignCommand;
 import io.splashdam.app.records.ConsumeCommand;
 import io.splashdam.app.records.ProduceCommand;
+import io.splashdam.app.records.StoresCommand;
 import io.splashdam.app.run.RunCommand;
 import io.splashdam.app.secure.SecureCommand;
 import io.splashdam.app.secure.UsersCommand;
@@ -80,6 +81,7 @@ final class CommandTree {
         commands.put("topics", TopicsCommand::new);
         commands.put("produce", ProduceCommand::new);
         commands.put("consume", ConsumeCommand::new);
+        commands.put("stores", StoresCommand::new);
         commands.put("groups", GroupsCommand::new);
         commands.put("offsets", OffsetsCommand::new);
         commands.put("configs", ConfigsCommand::new);

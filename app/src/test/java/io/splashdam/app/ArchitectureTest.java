@@ -21,7 +21,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule commandsDoNotKnowEachOther = slices().matching("io.splashdam.app.(*)..")
             .that(describe(
-                    "are not shared", slice -> !Set.of("layout", "placement").contains(slice.getNamePart(1))))
+                    "are not shared", slice -> !Set.of("layout", "placement", "stopped").contains(slice.getNamePart(1))))
             .should()
             .notDependOnEachOther()
             .ignoreDependency(ResetCommand.class, PipelineDefinition.class);
@@ -29,7 +29,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyCommandsThatRunABrokerKnowIt = noClasses()
             .that()
-            .resideOutsideOfPackages("io.splashdam.app.server", "io.splashdam.app.run", "io.splashdam.app.reset", "io.splashdam.app.demo")
+            .resideOutsideOfPackages("io.splashdam.app.server", "io.splashdam.app.run", "io.splashdam.app.stopped", "io.splashdam.app.demo")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.splashdam.broker", "io.splashdam.broker.log..", "io.splashdam.broker.local..");

@@ -12,7 +12,7 @@ import java.util.Optional;
 import picocli.CommandLine;
 
 /** Lists the formats in which the bytes of keys and values are printed and parsed. Stateless. */
-public enum ByteFormat {
+public enum ByteFormat implements Notation {
     /** The bytes as they are, usually text in UTF-8. */
     UTF8 {
         @Override
@@ -145,7 +145,8 @@ public enum ByteFormat {
     public static final class Mismatch extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Mismatch(String message) {
+        /** Creates the exception. */
+        public Mismatch(String message) {
             super(message);
         }
     }
@@ -170,13 +171,10 @@ public enum ByteFormat {
         return Optional.ofNullable(BY_CLASS_PREFIX.get(simple));
     }
 
-    /** Returns the text to print to a terminal or file. */
+    @Override
     public byte[] print(byte[] bytes) {
         return String.valueOf(value(bytes)).getBytes(StandardCharsets.UTF_8);
     }
-
-    /** Returns the value for {@code -o json}: a string, a number or a JSON tree. */
-    public abstract Object value(byte[] bytes);
 
     /** Returns the bytes that {@code text} represents. */
     public abstract byte[] parse(byte[] text);

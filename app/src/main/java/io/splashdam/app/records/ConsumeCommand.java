@@ -40,6 +40,7 @@ import picocli.CommandLine.Option;
             "  splashdam consume --topic orders --offset -5 -e -K ': '",
             "  splashdam consume --topic orders --since PT1H --until 2026-11-21T12:00:00 --value-format json",
             "  splashdam consume --topic counts --from-beginning --print-key --value-format long",
+            "  splashdam consume --topic hourly --from-beginning --key-window PT1H --value-format long",
             "  splashdam consume --topic logs --from-beginning --exit-at-end -f '%%p@%%o %%k: %%s\\n'"
         })
 public final class ConsumeCommand implements Callable<Integer> {

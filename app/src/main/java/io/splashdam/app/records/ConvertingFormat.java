@@ -1,6 +1,6 @@
 package io.splashdam.app.records;
 
-import io.splashdam.shell.ByteFormat;
+import io.splashdam.shell.Notation;
 import java.io.IOException;
 import java.io.OutputStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Converts keys and values to their text format before another format prints them. The record keeps the sizes of the
  * original bytes.
  */
-record ConvertingFormat(ByteFormat key, ByteFormat value, PrintFormat format) implements PrintFormat {
+record ConvertingFormat(Notation key, Notation value, PrintFormat format) implements PrintFormat {
     @Override
     public void write(ConsumerRecord<byte[], byte[]> record, OutputStream out) throws IOException {
         format.write(
@@ -29,7 +29,7 @@ record ConvertingFormat(ByteFormat key, ByteFormat value, PrintFormat format) im
                 out);
     }
 
-    private static byte @Nullable [] print(ByteFormat byteFormat, byte @Nullable [] bytes) {
-        return bytes == null ? null : byteFormat.print(bytes);
+    private static byte @Nullable [] print(Notation notation, byte @Nullable [] bytes) {
+        return bytes == null ? null : notation.print(bytes);
     }
 }

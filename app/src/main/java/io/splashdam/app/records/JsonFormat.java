@@ -1,5 +1,6 @@
 package io.splashdam.app.records;
 
+import io.splashdam.shell.Notation;
 import io.splashdam.shell.ByteFormat;
 import io.splashdam.shell.Json;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Prints one JSON object per line. Bytes that are not valid UTF-8 are printed as {@code {"base64": "…"}}. */
-record JsonFormat(ByteFormat key, ByteFormat value) implements PrintFormat {
+record JsonFormat(Notation key, Notation value) implements PrintFormat {
     /** The fields of a line. */
     record Line(
             String topic,
@@ -46,7 +47,7 @@ record JsonFormat(ByteFormat key, ByteFormat value) implements PrintFormat {
         out.write('\n');
     }
 
-    private static @Nullable Object orNull(ByteFormat byteFormat, byte @Nullable [] bytes) {
-        return bytes == null ? null : byteFormat.value(bytes);
+    private static @Nullable Object orNull(Notation notation, byte @Nullable [] bytes) {
+        return bytes == null ? null : notation.value(bytes);
     }
 }

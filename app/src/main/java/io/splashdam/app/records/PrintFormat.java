@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Prints records. Implementations are stateless. */
-sealed interface PrintFormat permits LineFormat, PatternFormat, JsonFormat, ConvertingFormat {
+/** Prints records. */
+interface PrintFormat {
     /** Writes a complete record. Writes nothing if it throws {@link ByteFormat.Mismatch}. */
     void write(ConsumerRecord<byte[], byte[]> record, OutputStream out) throws IOException;
 }

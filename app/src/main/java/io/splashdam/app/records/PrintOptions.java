@@ -1,5 +1,6 @@
 package io.splashdam.app.records;
 
+import io.splashdam.shell.Notation;
 import io.splashdam.shell.ByteFormat;
 import io.splashdam.shell.OutputOptions;
 import java.util.LinkedHashMap;
@@ -44,14 +45,18 @@ final class PrintOptions {
     @Option(names = "-Z", description = "Print NULL for keys and values that are null.")
     private boolean printNull;
 
+    @Option(names = "--key-window", paramLabel = "WINDOW", converter = KeyWindow.Converter.class, description = KeyWindow.HELP)
+    private @Nullable KeyWindow keyWindow;
+
     PrintFormat format(OutputOptions output, RecordOptions records) {
+        Notation keys = keyWindow == null ? records.keyFormat : keyWindow.around(records.keyFormat);
         if (output.isJson()) {
-            return new JsonFormat(records.keyFormat, records.valueFormat);
+            return new JsonFormat(keys, records.valueFormat);
         }
         PrintFormat format = pattern == null ? lines(records) : PatternFormat.parse(pattern, nullText(""));
-        return records.keyFormat == ByteFormat.UTF8 && records.valueFormat == ByteFormat.UTF8
+        return keys == ByteFormat.UTF8 && records.valueFormat == ByteFormat.UTF8
                 ? format
-                : new ConvertingFormat(records.keyFormat, records.valueFormat, format);
+                : new ConvertingFormat(keys, records.valueFormat, format);
     }
 
     private PrintFormat lines(RecordOptions records) {
@@ -60,7 +65,7 @@ final class PrintOptions {
         if (records.keySeparator != null) {
             all.put("key.separator", records.keySeparator);
         }
-        either(all, "print.key", printKey || records.keySeparator != null);
+        either(all, "print.key", printKey || keyWindow != null || records.keySeparator != null);
         either(all, "print.timestamp", printTimestamp);
         either(all, "print.partition", printPartition);
         either(all, "print.offset", printOffset);

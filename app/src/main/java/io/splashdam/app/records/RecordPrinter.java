@@ -94,7 +94,8 @@ final class RecordPrinter {
         return out.checkError();
     }
 
-    private boolean print(ConsumerRecord<byte[], byte[]> record) throws IOException {
+    /** Returns false if the record was skipped. */
+    boolean print(ConsumerRecord<byte[], byte[]> record) throws IOException {
         try {
             format.write(record, out);
             return true;
@@ -106,7 +107,7 @@ final class RecordPrinter {
                     ExitCode.FAILED,
                     record.topic() + "-" + record.partition() + " offset " + record.offset() + ": "
                             + mismatch.getMessage(),
-                    "choose --key-format and --value-format, or pass --skip-message-on-error");
+                    "choose --key-format, --key-window and --value-format, or pass --skip-message-on-error to consume");
         }
     }
 

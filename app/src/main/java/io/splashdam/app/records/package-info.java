@@ -1,5 +1,6 @@
 /**
- * The commands {@code splashdam produce} and {@code consume}, which convert lines of text to records and back.
+ * The commands {@code splashdam produce} and {@code consume}, which convert lines of text to records and back, and
+ * {@code stores}, which prints changelogs in the same way.
  *
  * <pre>
  *   stdin ─► LineReader ─► LineParser ─► KafkaProducer ─► broker

@@ -1,5 +1,6 @@
 package io.splashdam.app.reset;
 
+import io.splashdam.app.stopped.StoppedBroker;
 import io.splashdam.app.run.PipelineDefinition;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.connect.pipeline.TopicDefinition;
@@ -146,8 +147,19 @@ public final class ResetCommand implements Callable<Integer> {
         Path data = definition.embedded();
         try (Cluster cluster = data == null
                 ? new Cluster(ConnectOptions.to(String.valueOf(definition.bootstrap()), definition.clientSettings()).withFile(clientFile), timeout.ms(), () -> {})
-                : StoppedBroker.open(data, definition.brokerSettings(), timeout.ms())) {
+                : open(data, definition.brokerSettings())) {
             return reset(cluster, request, Stages.of(parts, cluster.topics()));
+        }
+    }
+
+    /** Returns a connection that also stops the broker when it is closed. */
+    private Cluster open(Path data, Map<String, String> brokerSettings) {
+        StoppedBroker broker = StoppedBroker.open(data, brokerSettings);
+        try {
+            return new Cluster(broker.connect(), timeout.ms(), broker::close);
+        } catch (RuntimeException e) {
+            broker.close();
+            throw e;
         }
     }
 
@@ -185,7 +197,7 @@ public final class ResetCommand implements Callable<Integer> {
         Optional.ofNullable(bootstrap).ifPresent(connect::bootstrap);
         try (Cluster cluster = embedded == null
                 ? new Cluster(connect, timeout.ms(), () -> {})
-                : StoppedBroker.open(Path.of(embedded), Map.of(), timeout.ms())) {
+                : open(Path.of(embedded), Map.of())) {
             return reset(cluster, request, List.of(Stages.of(id, state, cluster)));
         }
     }

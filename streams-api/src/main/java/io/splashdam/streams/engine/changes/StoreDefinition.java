@@ -36,12 +36,18 @@ public record StoreDefinition(Map<String, String> fields) {
     static final String GRACE = "grace.ms";
 
     /** {@link #OWN}, {@link #NONE} or {@link #INPUT}. */
-    static final String CHANGELOG = "changelog";
+    public static final String CHANGELOG = "changelog";
 
     static final String OWN = "own";
-    static final String NONE = "none";
-    static final String INPUT = "input";
-    static final String BUFFER = "buffer";
+
+    /** The store has no changelog. */
+    public static final String NONE = "none";
+
+    /** The input topic of a table is the changelog. */
+    public static final String INPUT = "input";
+
+    /** The kind of a store that holds records until they are forwarded. */
+    public static final String BUFFER = "buffer";
 
     /** The sub-topology of a store without a changelog. Its files belong to the ids of the tasks. */
     static final String SUB_TOPOLOGY = "sub-topology";
@@ -49,7 +55,9 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The method of the DSL and the input topics, which tell stores with generated names apart. */
     static final String METHOD = "method";
 
-    static final String INPUTS = "inputs";
+
+    /** The input topics, separated by commas. */
+    public static final String INPUTS = "inputs";
 
     /** The place among the stores of the topology, from 0. */
     static final String POSITION = "position";
@@ -62,7 +70,7 @@ public record StoreDefinition(Map<String, String> fields) {
     }
 
     /** Reads what {@link #toString} has written. */
-    static StoreDefinition parse(String text) {
+    public static StoreDefinition parse(String text) {
         return new StoreDefinition(text.lines()
                 .map(line -> line.split("=", 2))
                 .filter(pair -> pair.length == 2)

@@ -1,4 +1,4 @@
-package io.splashdam.app.reset;
+package io.splashdam.app.stopped;
 
 import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.broker.Splashdam;
@@ -12,18 +12,24 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Opens a data directory with a listener on the loopback interface, so that it is reset like a cluster. */
-final class StoppedBroker {
+/** Opens a data directory with a listener on the loopback interface, so that commands use it like a cluster. */
+public final class StoppedBroker implements AutoCloseable {
     private static final String NEVER_MS = "2000000000";
 
-    private StoppedBroker() {}
+    private final Splashdam splashdam;
+    private final ConnectOptions connect;
+
+    private StoppedBroker(Splashdam splashdam, ConnectOptions connect) {
+        this.splashdam = splashdam;
+        this.connect = connect;
+    }
 
     /**
-     * Returns a connection that also stops the broker when it is closed.
+     * Starts a broker that deletes and compacts nothing by itself.
      *
      * @throws CommandFailure if the directory does not exist, is in use, or belongs to a cluster
      */
-    static Cluster open(Path data, Map<String, String> given, int timeoutMs) {
+    public static StoppedBroker open(Path data, Map<String, String> given) {
         if (!Files.exists(data.resolve("splashdam.properties"))) {
             throw CommandFailure.notFound("--embedded " + data + " is not a data directory", "check the path");
         }
@@ -46,10 +52,20 @@ final class StoppedBroker {
         try {
             Path credentials = data.resolve(SecurityDirectory.NAME).resolve("client.properties");
             ConnectOptions connect = ConnectOptions.to(splashdam.listen(0), Map.of());
-            return new Cluster(Files.exists(credentials) ? connect.withFile(credentials) : connect.withoutStoredSettings(), timeoutMs, splashdam::close);
+            return new StoppedBroker(splashdam, Files.exists(credentials) ? connect.withFile(credentials) : connect.withoutStoredSettings());
         } catch (RuntimeException e) {
             splashdam.close();
             throw e;
         }
+    }
+
+    /** Returns the address and the credentials for clients. */
+    public ConnectOptions connect() {
+        return connect;
+    }
+
+    @Override
+    public void close() {
+        splashdam.close();
     }
 }
