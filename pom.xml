@@ -298,6 +298,8 @@
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
+            <!-- The engine and the internals are not part of the API. -->
+            <excludePackageNames>*.engine.*:*.internals:*.internals.*</excludePackageNames>
             <!-- Without links to other documentation, so that it can be built offline. -->
             <detectJavaApiLink>false</detectJavaApiLink>
             <detectOfflineLinks>false</detectOfflineLinks>
@@ -400,6 +402,19 @@
                 <excludeArtifact>splashdam-distribution</excludeArtifact>
               </excludeArtifacts>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Djavadoc adds the Javadoc jars of a release to another build. They take too long for every build. -->
+      <id>javadoc</id>
+      <activation><property><name>javadoc</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
+            <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
           </plugin>
         </plugins>
       </build>

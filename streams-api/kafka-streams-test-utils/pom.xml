@@ -66,6 +66,7 @@
     <profile>
       <!-- The sources are relocated like the classes, and the Javadoc is made from them. -->
       <id>release</id>
+      <activation><property><name>javadoc</name></property></activation>
       <build>
         <plugins>
           <plugin>
