@@ -14,9 +14,13 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the keys of a pipeline from its file and from the command line. {@link PipelineSettings} interprets them. */
 final class PipelineFile {
+    private static final Logger log = LoggerFactory.getLogger(PipelineFile.class);
+
     private PipelineFile() {}
 
     /** Returns the keys of the arguments of {@link PipelineDefinition#read}. Later arguments take precedence. */
@@ -74,7 +78,18 @@ final class PipelineFile {
     }
 
     private static Map<String, String> load(Path file) {
-        Properties properties = new Properties();
+        Map<String, String> read = new TreeMap<>();
+        // Properties.load passes each line to put().
+        @SuppressWarnings("serial")
+        Properties properties = new Properties() {
+            @Override
+            public synchronized @Nullable Object put(Object key, Object value) {
+                if (read.put(key.toString(), value.toString().trim()) != null) {
+                    log.warn("{} contains {} more than once; only the last value has an effect", file, key);
+                }
+                return null;
+            }
+        };
         try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             properties.load(reader);
         } catch (NoSuchFileException e) {
@@ -84,10 +99,6 @@ final class PipelineFile {
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailure(ExitCode.USAGE, file + " cannot be read: " + e.getMessage(), "");
         }
-        Map<String, String> read = new TreeMap<>();
-        properties
-                .stringPropertyNames()
-                .forEach(key -> read.put(key, properties.getProperty(key).trim()));
         return read;
     }
 }

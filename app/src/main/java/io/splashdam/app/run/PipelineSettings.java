@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds the keys of a pipeline by their owners, before any class is loaded. docs/pipelines.md describes them.
@@ -45,6 +47,7 @@ record PipelineSettings(
         Map<String, String> broker) {
     static final String NO_APPLICATION = "--app CLASS and --classpath JAR are needed";
 
+    private static final Logger log = LoggerFactory.getLogger(PipelineSettings.class);
     private static final Pattern CLIENT_KEY = Pattern.compile(
             "(security|sasl|ssl|((main|restore|global)\\.)?consumer|producer|admin)\\..*"
                     + "|cluster\\.timeout\\.ms|replication\\.factor");
@@ -174,6 +177,9 @@ record PipelineSettings(
     }
 
     private static int port(String text) {
+        if (text.matches("(?!127\\.0\\.0\\.1:|localhost:).+:\\d+")) {
+            log.warn("--listen {}: the host has no effect; set broker.listeners=PLAINTEXT://{} instead", text, text);
+        }
         try {
             int port = Integer.parseInt(text.substring(text.lastIndexOf(':') + 1));
             if (port >= 0 && port < 65_536) {

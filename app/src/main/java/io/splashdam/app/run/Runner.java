@@ -1,5 +1,6 @@
 package io.splashdam.app.run;
 
+import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.connect.pipeline.Pipeline;
@@ -132,10 +133,7 @@ final class Runner {
     }
 
     private void runEmbedded(PipelineParts parts, Path data) throws InterruptedException {
-        // A plan creates no directory.
-        try (Splashdam splashdam = planReport != null && !Files.exists(data)
-                ? Splashdam.inMemory()
-                : Splashdam.open(data, definition.brokerSettings())) {
+        try (Splashdam splashdam = open(data)) {
             splashdam.broker().config().warnings().forEach(log::warn);
             Integer port = definition.settings().listen();
             String where = port == null ? "data=" + data : "kafka=" + splashdam.listen(port) + " data=" + data;
@@ -143,6 +141,21 @@ final class Runner {
         } catch (UncheckedIOException e) {
             throw new CommandFailure(ExitCode.CONFLICT, String.valueOf(e.getMessage()), "");
         }
+    }
+
+    private Splashdam open(Path data) {
+        Map<String, String> settings = definition.brokerSettings();
+        // A plan creates no directory.
+        if (planReport != null && !Files.exists(data)) {
+            return Splashdam.inMemory();
+        }
+        if (!settings.containsKey("listeners")) {
+            return Splashdam.open(data, settings);
+        }
+        // Only this way opens the listeners of a single node.
+        NodeBuilder node = Splashdam.node(data);
+        settings.forEach(node::set);
+        return node.open();
     }
 
     private void run(PipelineParts parts, LogClient logClient, String where) throws InterruptedException {
@@ -211,6 +224,11 @@ final class Runner {
         try (@Nullable PipelineEnd end = isEnding ? pipeline.end(closesWindows) : null) {
             while (keepsRunning(pipeline, end == null ? CHECK_MS : END_CHECK_MS) && (end == null || !end.advance())) {
                 print(progress.line(pipeline.status(), System.nanoTime()));
+            }
+        } catch (IllegalStateException e) {
+            // An application that fails while it closes its windows has the better message.
+            if (!pipeline.hasStopped()) {
+                throw e;
             }
         }
     }

@@ -6,19 +6,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of one connector. Each reading method removes its setting, so that {@link #checkAllRead} finds settings
  * that nothing has read. Used by one thread.
  */
 final class ConnectorProperties {
+    private static final Logger log = LoggerFactory.getLogger(ConnectorProperties.class);
     private static final Pattern ENVIRONMENT = Pattern.compile("\\$\\{env:([A-Za-z0-9_]+)}");
 
     private final String prefix;
+    private final Set<String> givenKeys;
     private final Map<String, String> unread;
     private final TreeSet<String> known = new TreeSet<>();
 
@@ -29,6 +34,7 @@ final class ConnectorProperties {
      */
     ConnectorProperties(String prefix, Map<String, String> given) {
         this.prefix = prefix;
+        this.givenKeys = Set.copyOf(given.keySet());
         this.unread = new LinkedHashMap<>(given);
     }
 
@@ -69,6 +75,13 @@ final class ConnectorProperties {
 
     int number(String key, int byDefault) {
         return NumericSetting.int32(prefix + key, optional(key), byDefault);
+    }
+
+    /** Logs a warning if a setting is given although the condition for its effect is not met. */
+    void warnUnless(boolean isMet, String key, String condition) {
+        if (!isMet && givenKeys.contains(key)) {
+            log.warn("{}{} has no effect; it requires {}", prefix, key, condition);
+        }
     }
 
     /** Returns all settings whose name begins with {@code start}, without that prefix. */

@@ -64,11 +64,15 @@ final class SourceTypes {
         DirectoryWatch byDefault = DirectoryWatch.of(Path.of(connectorProperties.required("directory")));
         String done = connectorProperties.optional("done");
         Path moved = done == null ? byDefault.done() : Path.of(done);
+        RecordFormat format = format(connectorProperties, "whole");
+        boolean deletes = connectorProperties.flag("delete");
+        connectorProperties.warnUnless(!deletes, "done", "delete=false");
+        connectorProperties.warnUnless(format == null, "max.file.bytes", "format=whole");
         return new DirectoryWatch(
                 byDefault.directory(),
-                format(connectorProperties, "whole"),
+                format,
                 charset(connectorProperties),
-                connectorProperties.flag("delete") ? null : moved,
+                deletes ? null : moved,
                 Path.of(connectorProperties.text("bad", byDefault.bad().toString())),
                 connectorProperties.flag("once"),
                 connectorProperties.number("settle.ms", (int) byDefault.settleMs()),
@@ -86,6 +90,8 @@ final class SourceTypes {
         String format = connectorProperties.text("format", byDefault);
         String key = connectorProperties.optional("key");
         String separator = connectorProperties.text("csv.separator", ",");
+        connectorProperties.warnUnless(format.equals("json") || format.equals("csv"), "key", "format=json or csv");
+        connectorProperties.warnUnless(format.equals("csv"), "csv.separator", "format=csv");
         if (separator.length() != 1) {
             throw new IllegalArgumentException("csv.separator=" + separator + ": expected one character");
         }
@@ -112,11 +118,13 @@ final class SourceTypes {
     }
 
     private static SourceConnector jdbc(ConnectorProperties connectorProperties) {
+        String timestamp = connectorProperties.optional("timestamp");
+        connectorProperties.warnUnless(timestamp != null, "timestamp.delay.ms", "timestamp");
         return new JdbcSource(
                 database(connectorProperties),
                 connectorProperties.required("table"),
                 connectorProperties.required("incrementing"),
-                connectorProperties.optional("timestamp"),
+                timestamp,
                 timeZone(connectorProperties),
                 Duration.ofMillis(connectorProperties.number("timestamp.delay.ms", 0)),
                 connectorProperties.number("batch.max.rows", 1000),

@@ -149,7 +149,7 @@ final class TopicPlan {
                 .toList();
         if (!differences.isEmpty()) {
             throw new StartFailure("Existing topics differ from their declarations: " + String.join("; ", differences)
-                    + ". Declare the present values, or change the topics with `splashdam topics`."
+                    + ". Declare the present values, or change the topics with `splashdam topics` and `configs`."
                     + " More partitions move keys to other tasks, so run `splashdam reset` in that case");
         }
     }
@@ -166,7 +166,7 @@ final class TopicPlan {
         values.forEach((key, value) -> {
             String found = present.get(key);
             if (found == null) {
-                log.warn("topic.{}.{}={} is not checked, because the brokers do not report it", topic, key, value);
+                log.warn("topic.{}.{}={} is not checked, because the log does not report it", topic, key, value);
             } else if (!isSame(found, value)) {
                 differences.add("topic " + topic + " has " + key + "=" + found + " instead of " + value);
             }

@@ -1,10 +1,10 @@
 /**
- * Runs connectors and a topology together, defined in Java or in a properties file ({@code splashdam run FILE}).
+ * Runs connectors and applications together, defined in Java or in a properties file ({@code splashdam run FILE}).
  *
  * <pre>
- *   source.NAME.type, source.NAME.… ─► SourceTypes ─► SourceConnector ┐
- *   sink.NAME.type,   sink.NAME.…   ─► SinkTypes   ─► SinkConnector   ┴─► ConnectRunner ◄─ Pipeline ─► KafkaStreams
- *   builder.stream(Sources.of(…)), stream.to(Sinks.of(…)) ────────────────► Topology.endpoints ┘
+ *   source.NAME.…, sink.NAME.… ─► PipelineConnectors ┐                ┌─► TopicPlan: checks and missing topics
+ *   Sources.of(…), Sinks.of(…) in a topology ────────┼─► PipelineParts ─► Pipeline ─► ConnectRunner, KafkaStreams
+ *   applications, declared topics ───────────────────┘                └─► PipelineEnd: drains each Stage in turn
  * </pre>
  *
  * Only this package depends on all connectors.
