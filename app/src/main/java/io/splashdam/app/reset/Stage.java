@@ -36,7 +36,10 @@ record Stage(
      * @param internalTopics the names that the topology gives its internal topics; null if the topology is unknown
      */
     record Application(
-            Set<String> tables, Set<String> globals, @Nullable Set<String> internalTopics, Path stateDirectory) {}
+            Set<String> tables,
+            Set<String> globals,
+            @Nullable Set<String> internalTopics,
+            Path stateDirectory) {}
 
     boolean isWriterOf(String topic) {
         return writes.contains(topic) || topic.equals(deadLetters);

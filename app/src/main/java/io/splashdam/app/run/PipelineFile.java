@@ -44,7 +44,8 @@ final class PipelineFile {
     private static void override(Map<String, String> keys, Map<String, String> later) {
         Map<String, String> renamed = new TreeMap<>(later);
         String servers = renamed.remove("bootstrap.servers");
-        if (servers != null && !renamed.computeIfAbsent("bootstrap", any -> servers).equals(servers)) {
+        if (servers != null
+                && !renamed.computeIfAbsent("bootstrap", any -> servers).equals(servers)) {
             throw PipelineSettings.usage("bootstrap.servers=" + servers + " contradicts bootstrap; keep one of them");
         }
         if (renamed.containsKey("embedded") || renamed.containsKey("bootstrap")) {

@@ -64,12 +64,17 @@ final class PipelinePicture {
         List<String> writes = new ArrayList<>(connector.isSource() ? connector.topics() : List.of());
         Optional.ofNullable(connector.settings().deadLetterTopic()).ifPresent(writes::add);
         return new TopologyPicture.Connector(
-                connector.toString(), connector.system(), connector.isSource() ? List.of() : connector.topics(), writes);
+                connector.toString(),
+                connector.system(),
+                connector.isSource() ? List.of() : connector.topics(),
+                writes);
     }
 
     /** A topology alone has the format of Kafka Streams, which existing viewers read. */
     private String text() {
-        if (parts.applications().size() == 1 && parts.connectors().isEmpty() && parts.topics().isEmpty()) {
+        if (parts.applications().size() == 1
+                && parts.connectors().isEmpty()
+                && parts.topics().isEmpty()) {
             return parts.applications().get(0).topology().describe().toString();
         }
         StringBuilder text = new StringBuilder("Pipeline " + parts.id() + ":\n");
@@ -79,8 +84,11 @@ final class PipelinePicture {
             text.append(line(inputs(each.topology()), name, each.writtenTopics()));
         }
         parts.connectors().stream().filter(each -> !each.isSource()).forEach(each -> text.append(line(each)));
-        topicDetails.forEach((topic, lines) -> text.append("  topic " + topic + ": " + String.join(", ", lines) + "\n"));
-        parts.applications().forEach(each -> text.append("\n" + each + "\n" + each.topology().describe()));
+        topicDetails.forEach(
+                (topic, lines) -> text.append("  topic " + topic + ": " + String.join(", ", lines) + "\n"));
+        parts.applications()
+                .forEach(
+                        each -> text.append("\n" + each + "\n" + each.topology().describe()));
         return text.toString();
     }
 

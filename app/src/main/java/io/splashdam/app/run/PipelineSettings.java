@@ -48,8 +48,8 @@ record PipelineSettings(
     static final String NO_APPLICATION = "--app CLASS and --classpath JAR are needed";
 
     private static final Logger log = LoggerFactory.getLogger(PipelineSettings.class);
-    private static final Pattern CLIENT_KEY = Pattern.compile(
-            "(security|sasl|ssl|((main|restore|global)\\.)?consumer|producer|admin)\\..*"
+    private static final Pattern CLIENT_KEY =
+            Pattern.compile("(security|sasl|ssl|((main|restore|global)\\.)?consumer|producer|admin)\\..*"
                     + "|cluster\\.timeout\\.ms|replication\\.factor");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
     private static final Set<String> OPTIONS = Set.of("app", "classpath", "embedded", "bootstrap", "listen", "http");
@@ -71,13 +71,14 @@ record PipelineSettings(
         Map<String, String> connectors = take(left, key -> key.startsWith("source.") || key.startsWith("sink."));
         if (!needsLog) {
             // A diagram needs no secrets.
-            connectors.replaceAll((key, value) -> VARIABLE.matcher(value)
-                    .replaceAll(found -> System.getenv(found.group(1)) == null ? "$1" : "$0"));
+            connectors.replaceAll((key, value) ->
+                    VARIABLE.matcher(value).replaceAll(found -> System.getenv(found.group(1)) == null ? "$1" : "$0"));
         }
         Map<String, String> topics = take(left, TopicKeys::isDeclaration);
         Map<String, String> broker = broker(take(left, key -> key.startsWith("broker.")));
         // A single application may have settings of its own that begin with "app.".
-        Map<String, Map<String, String>> apps = app == null ? apps(take(left, key -> key.startsWith("app."))) : Map.of();
+        Map<String, Map<String, String>> apps =
+                app == null ? apps(take(left, key -> key.startsWith("app."))) : Map.of();
         if (app == null && apps.isEmpty() && connectors.isEmpty()) {
             throw usage(NO_APPLICATION);
         }
@@ -88,7 +89,8 @@ record PipelineSettings(
             throw usage("--listen requires --embedded");
         }
         left.keySet().forEach(key -> checkSetting("", key, embedded != null));
-        apps.forEach((name, own) -> own.keySet().forEach(key -> checkSetting("app." + name + ".", key, embedded != null)));
+        apps.forEach(
+                (name, own) -> own.keySet().forEach(key -> checkSetting("app." + name + ".", key, embedded != null)));
         if (app != null) {
             left.putIfAbsent("application.id", app.substring(app.lastIndexOf('.') + 1));
         }

@@ -85,7 +85,8 @@ final class TopicKeys {
         Map<String, String> settings = new TreeMap<>();
         try {
             // The descriptions have Kafka's notation, without units.
-            for (ConfigDescription setting : TopicConfig.of(BrokerConfig.defaults(), given).describe()) {
+            for (ConfigDescription setting :
+                    TopicConfig.of(BrokerConfig.defaults(), given).describe()) {
                 if (given.containsKey(setting.name())) {
                     settings.put(setting.name(), Objects.toString(setting.value(), ""));
                 }

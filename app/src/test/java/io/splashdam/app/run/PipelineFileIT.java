@@ -84,7 +84,8 @@ class PipelineFileIT {
         });
         CommandRun changed = run(lines + " topic.raw.partitions=3 topic.codes.cleanup.policy=delete");
         assertThat(changed.err())
-                .contains("topic codes has cleanup.policy=compact instead of delete; topic raw has partitions=2 instead of 3");
+                .contains(
+                        "topic codes has cleanup.policy=compact instead of delete; topic raw has partitions=2 instead of 3");
         assertThat(changed.exitCode()).isEqualTo(1);
     }
 
@@ -112,7 +113,8 @@ class PipelineFileIT {
 
         assertThat(run.err()).startsWith("splashdam run: out: ");
         assertThat(run.out()).isEmpty();
-        inspect(log -> assertThat(new EndOffsetCheck("nobody", List.of("raw"), log).isCommitted()).isTrue());
+        inspect(log -> assertThat(new EndOffsetCheck("nobody", List.of("raw"), log).isCommitted())
+                .isTrue());
     }
 
     @Test

@@ -44,14 +44,17 @@ class SharedPipelineIT {
             try (Pipeline second = instance.get()) {
                 try (Pipeline first = instance.get()) {
                     first.start();
-                    await().atMost(TIMEOUT).until(() -> first.connectors().status("out").records() == 20);
+                    await().atMost(TIMEOUT)
+                            .until(() -> first.connectors().status("out").records() == 20);
                     second.start();
-                    await().atMost(TIMEOUT).until(() -> second.status().stream()
-                            .allMatch(status -> status.state() == ConnectorState.STANDBY));
+                    await().atMost(TIMEOUT)
+                            .until(() -> second.status().stream()
+                                    .allMatch(status -> status.state() == ConnectorState.STANDBY));
                     assertThat(first.hasStopped()).isFalse();
                 }
                 TestPipelines.appendMinutes(temp, 2, 3);
-                await().atMost(TIMEOUT).until(() -> second.connectors().status("out").records() == 10);
+                await().atMost(TIMEOUT)
+                        .until(() -> second.connectors().status("out").records() == 10);
             }
         }
         assertThat(TestPipelines.results(temp)).hasSize(30).doesNotHaveDuplicates();
@@ -106,7 +109,9 @@ class SharedPipelineIT {
     }
 
     private void assertSucceeds(Process process, String name) throws Exception {
-        assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).as(output(name)).isTrue();
+        assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                .as(output(name))
+                .isTrue();
         assertThat(process.exitValue()).as(output(name)).isZero();
     }
 

@@ -35,7 +35,8 @@ public final class TestPipelines {
         @Override
         public Topology topology(StreamsConfig config) {
             StreamsBuilder builder = new StreamsBuilder();
-            for (String step : String.valueOf(config.originals().get("custom.steps")).split(",", -1)) {
+            for (String step :
+                    String.valueOf(config.originals().get("custom.steps")).split(",", -1)) {
                 String[] words = step.split(":", -1);
                 add(builder, words[0], words[1], words[2]);
             }
@@ -52,8 +53,13 @@ public final class TestPipelines {
             case "copy" -> builder.stream(from, input).to(to, output);
             case "global" -> builder.globalTable(from, input);
             case "join" ->
-                builder.stream(from, input).join(builder.table(to, input), String::concat).to("joined", output);
-            case "fail" -> builder.stream(from, input).mapValues(value -> "" + Long.parseLong(value)).to(to, output);
+                builder.stream(from, input)
+                        .join(builder.table(to, input), String::concat)
+                        .to("joined", output);
+            case "fail" ->
+                builder.stream(from, input)
+                        .mapValues(value -> "" + Long.parseLong(value))
+                        .to(to, output);
             case "countdown" -> {
                 var values = builder.stream(from, input);
                 values.filter((key, value) -> field(value, "n") == 0).to("result", output);
@@ -98,7 +104,9 @@ public final class TestPipelines {
     static void appendMinutes(Path directory, int from, int to) throws IOException {
         append(
                 directory,
-                IntStream.range(10 * from, 10 * to).mapToObj(i -> json("k" + i % 10, i / 10 * 60_000L, 1)).toList());
+                IntStream.range(10 * from, 10 * to)
+                        .mapToObj(i -> json("k" + i % 10, i / 10 * 60_000L, 1))
+                        .toList());
     }
 
     static void append(Path directory, List<String> lines) throws IOException {
@@ -130,7 +138,9 @@ public final class TestPipelines {
                 "sink.out.commit.interval.ms=5",
                 "sink.out.directory=" + directory.resolve("out")));
         for (String line : lines) {
-            all.add(line.replaceFirst("^(\\w+)>", "app.$1.class=" + Steps.class.getName().replace("$", "\\$") + "\napp.$1.custom.steps="));
+            all.add(line.replaceFirst(
+                    "^(\\w+)>",
+                    "app.$1.class=" + Steps.class.getName().replace("$", "\\$") + "\napp.$1.custom.steps="));
         }
         return Files.write(directory.resolve("sums.properties"), all).toString();
     }
@@ -138,7 +148,8 @@ public final class TestPipelines {
     static List<String> results(Path directory) throws IOException {
         List<String> lines = new ArrayList<>();
         try (Stream<Path> files = Files.list(Files.createDirectories(directory.resolve("out")))) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".txt")).toList()) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".txt")).toList()) {
                 lines.addAll(Files.readAllLines(file));
             }
         }

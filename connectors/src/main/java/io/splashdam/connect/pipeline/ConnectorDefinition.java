@@ -55,7 +55,9 @@ public record ConnectorDefinition(
         } else if (connector instanceof HttpSink http) {
             return "http " + http.target().url().getHost();
         }
-        return connector instanceof TopicSource ? "another cluster" : connector.getClass().getSimpleName();
+        return connector instanceof TopicSource
+                ? "another cluster"
+                : connector.getClass().getSimpleName();
     }
 
     /** Returns a copy whose source ends when there is no more input. */

@@ -76,7 +76,10 @@ public final class Pipeline implements AutoCloseable {
      */
     public Pipeline(PipelineParts parts, LogClient logClient, Map<String, String> clientSettings) {
         this.parts = parts;
-        LogClient shared = parts.namedTopics().stream().findFirst().map(logClient::withElections).orElse(logClient);
+        LogClient shared = parts.namedTopics().stream()
+                .findFirst()
+                .map(logClient::withElections)
+                .orElse(logClient);
         this.logClient = shared.withSettings(clientSettings);
         this.apps = parts.applications().stream()
                 .map(each -> new KafkaStreams(each.topology().withoutConnectors(), each.config(), shared))
@@ -106,13 +109,15 @@ public final class Pipeline implements AutoCloseable {
 
     /** Joined topics either all have a number of partitions, or all get the default of the brokers. */
     private static Map<String, Integer> partitionCounts(List<TopicDefinition> topics) {
-        return topics.stream().collect(Collectors.toMap(TopicDefinition::name, topic -> Math.max(1, topic.partitions())));
+        return topics.stream()
+                .collect(Collectors.toMap(TopicDefinition::name, topic -> Math.max(1, topic.partitions())));
     }
 
     /** The only application has the id of the pipeline. If it gets a name, it would process all records again. */
     private void expectNoAbandonedOffsets() {
         List<PipelineApplication> all = parts.applications();
-        if (all.isEmpty() || all.stream().anyMatch(each -> each.config().applicationId().equals(parts.id()))) {
+        if (all.isEmpty()
+                || all.stream().anyMatch(each -> each.config().applicationId().equals(parts.id()))) {
             return;
         }
         Set<String> read = new HashSet<>();
@@ -153,7 +158,10 @@ public final class Pipeline implements AutoCloseable {
         if (host != null) {
             leaveHost = host.beforeClose(this::close);
         }
-        log.info("Started pipeline {} with {} connectors", parts.id(), parts.connectors().size());
+        log.info(
+                "Started pipeline {} with {} connectors",
+                parts.id(),
+                parts.connectors().size());
     }
 
     /**

@@ -62,7 +62,9 @@ public final class PipelineEnd implements AutoCloseable {
         this.stages = Stage.inOrder(parts, apps);
         this.hasCycle = Stage.hasCycle(stages);
         this.stateful = stages.stream()
-                .filter(stage -> closesWindows && stage.part() != null && !stage.part().stores().isEmpty())
+                .filter(stage -> closesWindows
+                        && stage.part() != null
+                        && !stage.part().stores().isEmpty())
                 .toList();
     }
 
@@ -126,7 +128,8 @@ public final class PipelineEnd implements AutoCloseable {
         boolean isAny = parts.applications().stream().anyMatch(PipelineApplication::choosesTopics);
         List<String> between = (isAny ? logClient.topics() : parts.writers().keySet())
                 .stream()
-                        .filter(topic -> stages.stream().anyMatch(stage -> stage.reads().test(topic)))
+                        .filter(topic ->
+                                stages.stream().anyMatch(stage -> stage.reads().test(topic)))
                         .toList();
         return new EndOffsetCheck(parts.id(), between, logClient);
     }

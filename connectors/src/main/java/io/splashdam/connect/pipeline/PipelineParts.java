@@ -51,7 +51,10 @@ public record PipelineParts(
     /** Returns a copy whose sources end when they have read all existing data. */
     public PipelineParts once() {
         return new PipelineParts(
-                id, applications, connectors.stream().map(ConnectorDefinition::once).toList(), topics);
+                id,
+                applications,
+                connectors.stream().map(ConnectorDefinition::once).toList(),
+                topics);
     }
 
     /** Returns a copy with these declared topics. */
@@ -92,6 +95,7 @@ public record PipelineParts(
     }
 
     private static void add(Map<String, List<String>> users, Collection<String> topics, Object user) {
-        topics.forEach(topic -> users.computeIfAbsent(topic, any -> new ArrayList<>()).add(user.toString()));
+        topics.forEach(
+                topic -> users.computeIfAbsent(topic, any -> new ArrayList<>()).add(user.toString()));
     }
 }

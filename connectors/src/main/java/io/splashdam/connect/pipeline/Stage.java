@@ -56,7 +56,8 @@ record Stage(
                     Set<Stage> downstream = stage.downstream(stages, withChosenTopics);
                     return stages.stream()
                             .allMatch(other -> downstream.contains(other)
-                                    || !other.downstream(stages, withChosenTopics).contains(stage));
+                                    || !other.downstream(stages, withChosenTopics)
+                                            .contains(stage));
                 })
                 .toList();
     }
@@ -103,7 +104,8 @@ record Stage(
         }
         return pattern != null
                 ? !topic.contains("/") && pattern.matcher(topic).matches()
-                : source.topics().stream().anyMatch(read -> id(application, read).equals(topic));
+                : source.topics().stream()
+                        .anyMatch(read -> id(application, read).equals(topic));
     }
 
     /** The repartition topics of two applications may have the same name. */
@@ -112,7 +114,9 @@ record Stage(
     }
 
     private boolean feeds(Stage other, boolean withChosenTopics) {
-        return writes.stream().filter(topic -> withChosenTopics || !topic.equals(ANY)).anyMatch(other.reads);
+        return writes.stream()
+                .filter(topic -> withChosenTopics || !topic.equals(ANY))
+                .anyMatch(other.reads);
     }
 
     private Set<Stage> downstream(List<Stage> among, boolean withChosenTopics) {

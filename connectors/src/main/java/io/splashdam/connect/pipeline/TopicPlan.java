@@ -130,7 +130,8 @@ final class TopicPlan {
     private boolean isCreatedAsInput(String topic) {
         return parts.applications().stream()
                         .anyMatch(each -> each.topology().sourceTopics().contains(topic) && creates(each, "true"))
-                || parts.connectors().stream().anyMatch(each -> each.isSource() && each.topic().equals(topic));
+                || parts.connectors().stream()
+                        .anyMatch(each -> each.isSource() && each.topic().equals(topic));
     }
 
     private boolean isForbidden(String topic) {
@@ -208,7 +209,8 @@ final class TopicPlan {
 
     private boolean followInput() {
         for (PipelineApplication application : parts.applications()) {
-            if (setFirstOpen(application.writtenTopics(), widest(application.topology().sourceTopics()))) {
+            if (setFirstOpen(
+                    application.writtenTopics(), widest(application.topology().sourceTopics()))) {
                 return true;
             }
         }
@@ -216,7 +218,10 @@ final class TopicPlan {
     }
 
     private int widest(Collection<String> topics) {
-        return topics.stream().mapToInt(topic -> counts.getOrDefault(topic, -1)).max().orElse(-1);
+        return topics.stream()
+                .mapToInt(topic -> counts.getOrDefault(topic, -1))
+                .max()
+                .orElse(-1);
     }
 
     private boolean setFirstOpen(Collection<String> topics, int count) {
@@ -238,7 +243,8 @@ final class TopicPlan {
         }
         TopicDefinition given = declared.get(topic);
         settings.putAll(given == null ? Map.of() : given.settings());
-        if (parts.applications().stream().anyMatch(each -> each.topology().restoredTopics().contains(topic))
+        if (parts.applications().stream()
+                        .anyMatch(each -> each.topology().restoredTopics().contains(topic))
                 && !settings.containsKey(CLEANUP)) {
             // Retention would lose entries of the store, and compaction the records that other readers have not read.
             boolean isShared = readers.getOrDefault(topic, List.of()).size() > 1;

@@ -135,7 +135,8 @@ final class Diagram {
             }
         }
         if (isShown && part.operators().isEmpty()) {
-            int copy = add(Kind.OPERATOR, "copy", List.of(), "copy", part.group()).number();
+            int copy =
+                    add(Kind.OPERATOR, "copy", List.of(), "copy", part.group()).number();
             part.graph().sources().forEach(source -> part.operators().put(source.name(), copy));
         }
     }

@@ -68,7 +68,8 @@ final class Svg {
 
     @Override
     public String toString() {
-        double legendWidth = groups.values().stream().mapToDouble(Svg::legendWidth).sum();
+        double legendWidth =
+                groups.values().stream().mapToDouble(Svg::legendWidth).sum();
         double width = Math.max(layeredLayout.width(), legendWidth) + 2 * MARGIN;
         double height = layeredLayout.height() + 2 * MARGIN + LEGEND;
         text.append(format(

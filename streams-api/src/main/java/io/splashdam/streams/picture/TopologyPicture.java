@@ -17,7 +17,10 @@ public final class TopologyPicture {
     private final Diagram diagram;
 
     /** Describes an application of a pipeline. */
-    public record App(String name, ProcessorTopology topology, @Nullable String deadLetterTopic) {}
+    public record App(
+            String name,
+            ProcessorTopology topology,
+            @Nullable String deadLetterTopic) {}
 
     /**
      * Describes a connector of a pipeline, with the topics that it reads and writes.
