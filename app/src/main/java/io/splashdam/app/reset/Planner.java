@@ -73,7 +73,7 @@ final class Planner {
 
     private void deleteInternalTopics(Stage stage) {
         Set<String> known = new HashSet<>(groups);
-        Stream.concat(scope.reset().stream(), scope.unaffected().stream())
+        scope.all().stream()
                 .filter(other -> other.application() != null)
                 .forEach(other -> known.add(other.id()));
         topics.stream()
@@ -103,7 +103,7 @@ final class Planner {
     }
 
     private Optional<Set<String>> namesOfTopology(String id) {
-        return Stream.concat(scope.reset().stream(), scope.unaffected().stream())
+        return scope.all().stream()
                 .filter(stage -> stage.id().equals(id))
                 .flatMap(stage -> Stream.ofNullable(stage.application()))
                 .flatMap(application -> Stream.ofNullable(application.internalTopics()))

@@ -97,6 +97,10 @@ final class Scope {
         return stages.stream().filter(reset::contains).toList();
     }
 
+    List<Stage> all() {
+        return stages;
+    }
+
     List<Stage> applications() {
         return reset().stream().filter(stage -> stage.application() != null).toList();
     }

@@ -45,8 +45,8 @@ class ScopeTest {
         Set<String> topics = Set.of("a-x-changelog", "a-KSTREAM-MAP-0000000001-repartition", "a-store-definitions", "a-b-own-changelog", "a-b-x-changelog", "a-b-y-changelog", "a-b-store-definitions", "a-c-x-changelog", "a-out");
         Map<String, Set<String>> claims = Map.of("a", Set.of("a-b-own-changelog"), "a-b", Set.of("a-b-x-changelog"));
 
-        InternalTopics shorter = InternalTopics.of("a", topics, claims.keySet(), claims::get);
-        InternalTopics longer = InternalTopics.of("a-b", topics, claims.keySet(), claims::get);
+        InternalTopics shorter = InternalTopics.of("a", topics, claims.keySet(), id -> claims.getOrDefault(id, Set.of()));
+        InternalTopics longer = InternalTopics.of("a-b", topics, claims.keySet(), id -> claims.getOrDefault(id, Set.of()));
 
         assertThat(shorter.own()).containsExactlyInAnyOrder("a-x-changelog", "a-KSTREAM-MAP-0000000001-repartition", "a-store-definitions", "a-b-own-changelog");
         assertThat(shorter.doubtful()).containsExactly("a-b-y-changelog", "a-c-x-changelog");

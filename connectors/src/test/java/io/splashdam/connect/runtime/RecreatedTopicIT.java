@@ -78,7 +78,7 @@ class RecreatedTopicIT {
             run(embedded, sink);
             createAgain();
 
-            String error = run(overTcp, sink).error();
+            String error = String.valueOf(run(overTcp, sink).error());
             assertThat(error).contains("table items has rows of an earlier topic in", "empty the table");
             statement.execute(error.substring(error.indexOf("DELETE FROM")));
             run(overTcp, sink);

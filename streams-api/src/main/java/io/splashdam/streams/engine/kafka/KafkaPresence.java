@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.kafka;
 
+import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -21,35 +22,40 @@ final class KafkaPresence {
     /** If the member cannot leave in this time, its session expires. */
     private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(300);
 
-    private final String group;
-    private final KafkaConsumer<?, ?> consumer;
     private final Thread thread;
+    private volatile @Nullable KafkaConsumer<?, ?> running;
+    private volatile boolean isClosing;
 
     KafkaPresence(ClientSettings settings, String group) {
-        Map<String, Object> config = settings.member(IsolationLevel.READ_UNCOMMITTED, group, "", RangeAssignor.class, Map.of());
-        config.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
-        config.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
-        config.put(ConsumerConfig.CLIENT_ID_CONFIG, group + "-" + UUID.randomUUID());
-        this.group = group;
-        this.consumer = new KafkaConsumer<>(config);
-        this.thread = new Thread(this::run, group);
+        thread = new Thread(() -> run(settings, group), group);
         thread.setDaemon(true);
         thread.start();
     }
 
+    private void run(ClientSettings settings, String group) {
+        Map<String, Object> config = settings.member(IsolationLevel.READ_UNCOMMITTED, group, "", RangeAssignor.class, Map.of());
+        config.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
+        config.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
+        config.put(ConsumerConfig.CLIENT_ID_CONFIG, group + "-" + UUID.randomUUID());
+        try {
+            takePart(new KafkaConsumer<>(config));
+        } catch (WakeupException e) {
+            log.debug("Left group {}", group);
+        } catch (KafkaException e) {
+            log.info("Group {} cannot be joined ({}), so `splashdam reset` cannot see this instance", group, e.getMessage());
+        }
+    }
+
     // Clients before 4.1 have no other way to close with a timeout.
     @SuppressWarnings("deprecation")
-    private void run() {
+    private void takePart(KafkaConsumer<?, ?> consumer) {
+        running = consumer;
         try {
             // No topic has an empty name.
             consumer.subscribe(Pattern.compile("^$"));
-            while (true) {
+            while (!isClosing) {
                 consumer.poll(POLL);
             }
-        } catch (WakeupException e) {
-            log.debug("Leaving group {}", group);
-        } catch (KafkaException e) {
-            log.info("Group {} cannot be joined ({}), so `splashdam reset` cannot see this instance", group, e.getMessage());
         } finally {
             consumer.close(LEAVE_TIMEOUT);
         }
@@ -57,7 +63,9 @@ final class KafkaPresence {
 
     /** Leaves the group. May be called by any thread, and more than once. */
     void close() {
-        if (thread.isAlive()) {
+        isClosing = true;
+        KafkaConsumer<?, ?> consumer = running;
+        if (consumer != null) {
             consumer.wakeup();
         }
         try {
