@@ -20,6 +20,10 @@ record Plan(Journal journal, Map<String, Map<TopicPartition, Long>> offsets, Lis
 
     private record Report(boolean executed, List<Step> steps, List<String> notes) {}
 
+    boolean changesAnything() {
+        return !offsets.isEmpty() || !journal.emptied().isEmpty();
+    }
+
     void print(PrintStream out, boolean isJson, boolean isExecuted) {
         if (isJson) {
             out.println(Json.line(new Report(isExecuted, steps, notes)));

@@ -107,7 +107,7 @@ final class Reset {
             Plan plan = new Planner(cluster, scope, request, interrupted).plan();
             // Without applications, the progress is recorded under the id of the pipeline.
             Set<String> marked = plan.offsets().isEmpty() ? Set.of(request.pipelineId()) : plan.offsets().keySet();
-            if (!scope.reset().isEmpty() || !scope.emptied().isEmpty()) {
+            if (plan.changesAnything()) {
                 cluster.mark(marked, plan.journal().asPending());
                 change(plan, locked);
                 cluster.mark(marked, "done " + Instant.now());

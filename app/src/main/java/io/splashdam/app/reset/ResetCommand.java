@@ -130,7 +130,11 @@ public final class ResetCommand implements Callable<Integer> {
         }
         plan.print(terminal.out(), output.isJson(), isExecuted);
         terminal.out().flush();
-        terminal.err().println(isExecuted ? "the reset is complete" : "nothing was changed; add --execute to reset");
+        if (!plan.changesAnything()) {
+            terminal.err().println("there is nothing to reset");
+        } else {
+            terminal.err().println(isExecuted ? "the reset is complete" : "nothing was changed; add --execute to reset");
+        }
         return ExitCode.OK.number();
     }
 
