@@ -1,6 +1,5 @@
 package io.splashdam.app;
 
-import io.splashdam.app.reset.ResetCommand;
 import io.splashdam.app.acls.AclsCommand;
 import io.splashdam.app.apply.ApplyCommand;
 import io.splashdam.app.backup.BackupCommand;
@@ -22,6 +21,7 @@ import io.splashdam.app.reassign.ReassignCommand;
 import io.splashdam.app.records.ConsumeCommand;
 import io.splashdam.app.records.ProduceCommand;
 import io.splashdam.app.records.StoresCommand;
+import io.splashdam.app.reset.ResetCommand;
 import io.splashdam.app.run.RunCommand;
 import io.splashdam.app.secure.SecureCommand;
 import io.splashdam.app.secure.UsersCommand;

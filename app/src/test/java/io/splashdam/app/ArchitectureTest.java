@@ -4,12 +4,12 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import io.splashdam.app.reset.ResetCommand;
-import io.splashdam.app.run.PipelineDefinition;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.splashdam.app.reset.ResetCommand;
+import io.splashdam.app.run.PipelineDefinition;
 import java.util.Set;
 
 @AnalyzeClasses(packages = "io.splashdam.app", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -21,7 +21,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule commandsDoNotKnowEachOther = slices().matching("io.splashdam.app.(*)..")
             .that(describe(
-                    "are not shared", slice -> !Set.of("layout", "placement", "stopped").contains(slice.getNamePart(1))))
+                    "are not shared",
+                    slice -> !Set.of("layout", "placement", "stopped").contains(slice.getNamePart(1))))
             .should()
             .notDependOnEachOther()
             .ignoreDependency(ResetCommand.class, PipelineDefinition.class);
@@ -29,7 +30,11 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyCommandsThatRunABrokerKnowIt = noClasses()
             .that()
-            .resideOutsideOfPackages("io.splashdam.app.server", "io.splashdam.app.run", "io.splashdam.app.stopped", "io.splashdam.app.demo")
+            .resideOutsideOfPackages(
+                    "io.splashdam.app.server",
+                    "io.splashdam.app.run",
+                    "io.splashdam.app.stopped",
+                    "io.splashdam.app.demo")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.splashdam.broker", "io.splashdam.broker.log..", "io.splashdam.broker.local..");

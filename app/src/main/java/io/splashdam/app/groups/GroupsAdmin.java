@@ -1,6 +1,5 @@
 package io.splashdam.app.groups;
 
-import java.util.regex.Pattern;
 import io.splashdam.app.groups.GroupRows.Listed;
 import io.splashdam.app.groups.GroupRows.Member;
 import io.splashdam.app.groups.GroupRows.Offset;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ClassicGroupDescription;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;

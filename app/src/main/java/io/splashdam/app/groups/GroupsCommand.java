@@ -293,8 +293,9 @@ public final class GroupsCommand implements Callable<Integer> {
     private void warnOfState(GroupsAdmin admin, String group) {
         List<String> changelogs = admin.changelogs(group);
         if (!changelogs.isEmpty()) {
-            terminal.err().println("warning: group '" + group + "' keeps its state in " + changelogs + ", so records"
-                    + " that it reads again are counted twice; use `splashdam reset` to reset the state too");
+            terminal.err()
+                    .println("warning: group '" + group + "' keeps its state in " + changelogs + ", so records"
+                            + " that it reads again are counted twice; use `splashdam reset` to reset the state too");
         }
     }
 

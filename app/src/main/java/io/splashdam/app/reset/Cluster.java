@@ -1,7 +1,5 @@
 package io.splashdam.app.reset;
 
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
-import org.apache.kafka.common.errors.AuthorizationException;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
@@ -9,6 +7,7 @@ import io.splashdam.shell.KafkaFailures;
 import io.splashdam.shell.TopicOffsets;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.CompactedTopic;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.ResetMarker;
 import java.util.Collection;
@@ -35,6 +34,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Sends the requests of a reset, and waits for their responses. */
@@ -55,7 +55,8 @@ final class Cluster implements AutoCloseable {
         this.timeoutMs = timeoutMs;
         this.admin = connect.admin(timeoutMs);
         // A consumer waits for its last fetch when it is closed.
-        Map<String, Object> config = connect.clientConfig(Map.of("cluster.timeout.ms", Math.max(MIN_CLUSTER_TIMEOUT_MS, timeoutMs), "fetch.max.wait.ms", 10));
+        Map<String, Object> config = connect.clientConfig(
+                Map.of("cluster.timeout.ms", Math.max(MIN_CLUSTER_TIMEOUT_MS, timeoutMs), "fetch.max.wait.ms", 10));
         this.logClient = KafkaCluster.at(connect.bootstrap(), config);
         this.offsets = new TopicOffsets(admin, connect.bootstrap());
     }
@@ -71,7 +72,11 @@ final class Cluster implements AutoCloseable {
 
     Journal.Topic describe(String topic) {
         String operation = "describing topic " + topic;
-        var partitions = await(admin.describeTopics(List.of(topic)).allTopicNames(), operation).values().iterator().next().partitions();
+        var partitions = await(admin.describeTopics(List.of(topic)).allTopicNames(), operation)
+                .values()
+                .iterator()
+                .next()
+                .partitions();
         var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         Map<String, String> config = new TreeMap<>();
         await(admin.describeConfigs(List.of(resource)).all(), operation).values().stream()
@@ -103,7 +108,9 @@ final class Cluster implements AutoCloseable {
     /** Returns true if a consumer group has members. Unlike the list, this includes embedded ones. */
     boolean hasMembers(String group) {
         try {
-            return await(admin.describeConsumerGroups(List.of(group)).all(), "describing group " + group).values().stream()
+            return await(admin.describeConsumerGroups(List.of(group)).all(), "describing group " + group)
+                    .values()
+                    .stream()
                     .anyMatch(found -> !found.members().isEmpty());
         } catch (CommandFailure failure) {
             if (failure.exitCode() == ExitCode.NOT_FOUND) {
@@ -148,7 +155,8 @@ final class Cluster implements AutoCloseable {
             for (String id : applicationIds) {
                 String topic = ResetMarker.topicOf(id);
                 logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
-                producer.send(new ProducerRecord<>(topic, 0, ResetMarker.KEY, value)).get();
+                producer.send(new ProducerRecord<>(topic, 0, ResetMarker.KEY, value))
+                        .get();
             }
         } catch (ExecutionException | KafkaException e) {
             throw KafkaFailures.of(e, "recording the reset of " + applicationIds, connect.bootstrap());
@@ -167,14 +175,19 @@ final class Cluster implements AutoCloseable {
 
     void create(String name, Journal.Topic topic) {
         var wanted = new NewTopic(name, topic.partitions(), (short) topic.replicationFactor()).configs(topic.config());
-        awaitMetadata(ExitCode.CONFLICT, () -> await(admin.createTopics(List.of(wanted)).all(), "creating topic " + name));
+        awaitMetadata(
+                ExitCode.CONFLICT,
+                () -> await(admin.createTopics(List.of(wanted)).all(), "creating topic " + name));
     }
 
     void commit(String group, Map<TopicPartition, Long> next) {
         Map<TopicPartition, OffsetAndMetadata> all = new HashMap<>();
-        next.forEach((partition, offset) -> all.put(partition, new OffsetAndMetadata(offset, ResetMarker.OFFSET_METADATA)));
+        next.forEach(
+                (partition, offset) -> all.put(partition, new OffsetAndMetadata(offset, ResetMarker.OFFSET_METADATA)));
         if (!all.isEmpty()) {
-            awaitMetadata(ExitCode.NOT_FOUND, () -> await(admin.alterConsumerGroupOffsets(group, all).all(), "setting the offsets of " + group));
+            awaitMetadata(
+                    ExitCode.NOT_FOUND,
+                    () -> await(admin.alterConsumerGroupOffsets(group, all).all(), "setting the offsets of " + group));
         }
     }
 

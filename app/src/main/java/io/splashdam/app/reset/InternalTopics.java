@@ -42,7 +42,9 @@ record InternalTopics(Set<String> own, Set<String> doubtful) {
                         .toList();
                 if (others.stream().noneMatch(other -> claims.apply(other).contains(topic))) {
                     boolean isCertain = others.isEmpty()
-                            && UNAMBIGUOUS.matcher(topic.substring(id.length() + 1)).matches();
+                            && UNAMBIGUOUS
+                                    .matcher(topic.substring(id.length() + 1))
+                                    .matches();
                     (isCertain ? found.own : found.doubtful).add(topic);
                 }
             }

@@ -51,7 +51,10 @@ final class Planner {
             Stage.Application application = stage.application();
             if (application != null) {
                 setOffsets(stage, application);
-                step("delete state", application.stateDirectory().resolve(stage.id()), "other machines delete theirs at the next start");
+                step(
+                        "delete state",
+                        application.stateDirectory().resolve(stage.id()),
+                        "other machines delete theirs at the next start");
             } else if (stage.kind() == Stage.Kind.SOURCE) {
                 step("read again", stage, "into " + String.join(", ", stage.writes()));
             } else {
@@ -61,21 +64,25 @@ final class Planner {
                 plan.notes().add(stage + ": " + stage.advice());
             }
         }
-        scope.unaffected().forEach(stage -> step("keep", stage, switch (stage.kind()) {
-            case SOURCE -> "position and topic stay; --reread-sources starts it again";
-            case APPLICATION -> "offsets, state and outputs stay";
-            case SINK -> "its position stays, so do not empty its target";
-        }));
-        scope.writtenAgain().forEach(topic -> plan.notes().add("topic " + topic + " keeps its records, and gets the new ones after them"));
+        scope.unaffected()
+                .forEach(stage -> step(
+                        "keep",
+                        stage,
+                        switch (stage.kind()) {
+                            case SOURCE -> "position and topic stay; --reread-sources starts it again";
+                            case APPLICATION -> "offsets, state and outputs stay";
+                            case SINK -> "its position stays, so do not empty its target";
+                        }));
+        scope.writtenAgain()
+                .forEach(topic ->
+                        plan.notes().add("topic " + topic + " keeps its records, and gets the new ones after them"));
         noteOtherReaders();
         return plan;
     }
 
     private void deleteInternalTopics(Stage stage) {
         Set<String> known = new HashSet<>(groups);
-        scope.all().stream()
-                .filter(other -> other.application() != null)
-                .forEach(other -> known.add(other.id()));
+        scope.all().stream().filter(other -> other.application() != null).forEach(other -> known.add(other.id()));
         topics.stream()
                 .filter(topic -> topic.endsWith(InternalTopics.DEFINITIONS))
                 .forEach(topic -> known.add(topic.substring(0, topic.length() - InternalTopics.DEFINITIONS.length())));
@@ -87,15 +94,18 @@ final class Planner {
             String doubt = "topic " + topic + " may belong to " + stage + " or to another one";
             if (request.emptied().contains(topic)) {
                 found.own().add(topic);
-            } else if (!request.kept().contains(topic) && namesOfTopology(stage.id()).isEmpty()) {
-                throw CommandFailure.usage(doubt, "name the pipeline file, or add --empty-topic or --keep-topic " + topic);
+            } else if (!request.kept().contains(topic)
+                    && namesOfTopology(stage.id()).isEmpty()) {
+                throw CommandFailure.usage(
+                        doubt, "name the pipeline file, or add --empty-topic or --keep-topic " + topic);
             } else {
                 plan.notes().add(doubt + "; it is kept unless you add --empty-topic " + topic);
             }
         }
         for (String topic : found.own()) {
             if (request.kept().contains(topic)) {
-                throw CommandFailure.usage("--keep-topic " + topic + ": it has the state of " + stage, "remove the option");
+                throw CommandFailure.usage(
+                        "--keep-topic " + topic + ": it has the state of " + stage, "remove the option");
             }
             step("delete topic", topic, "internal topic of " + stage.id());
         }
@@ -119,7 +129,8 @@ final class Planner {
                 cluster.values(id + InternalTopics.DEFINITIONS).keySet().stream()
                         // The keys are stores, and repartition topics that were given up.
                         .map(key -> id + "-" + key)
-                        .forEach(name -> own.add(InternalTopics.isRepartition(id, name) ? name : name + InternalTopics.CHANGELOG));
+                        .forEach(name -> own.add(
+                                InternalTopics.isRepartition(id, name) ? name : name + InternalTopics.CHANGELOG));
             }
             cluster.topicsReadBy(id).stream()
                     .filter(topic -> InternalTopics.isRepartition(id, topic) && !scope.isUsed(topic))
@@ -149,7 +160,8 @@ final class Planner {
             }
             Journal.Topic emptied = plan.journal().emptied().get(topic);
             if (emptied != null) {
-                IntStream.range(0, emptied.partitions()).forEach(number -> next.put(new TopicPartition(topic, number), 0L));
+                IntStream.range(0, emptied.partitions())
+                        .forEach(number -> next.put(new TopicPartition(topic, number), 0L));
                 step("set offsets", stage.id(), topic + " from its beginning");
             } else if (topics.contains(topic)) {
                 next.putAll(start(stage, topic, application.tables().contains(topic)));
@@ -163,11 +175,17 @@ final class Planner {
         boolean isOutput = scope.writtenAgain().contains(topic) && !scope.mayHaveInput(topic);
         Request.Start start = isOutput ? Request.Start.END : isTable ? Request.Start.BEGINNING : request.start();
         Map<TopicPartition, Long> offsets = cluster.offsets(topic, start.spec());
-        step("set offsets", stage.id(), topic + " from " + start.text() + (isTable && !isOutput ? ", as a table " : " ") + offsets.values());
+        step(
+                "set offsets",
+                stage.id(),
+                topic + " from " + start.text() + (isTable && !isOutput ? ", as a table " : " ") + offsets.values());
         Map<TopicPartition, Long> first = cluster.offsets(topic, OffsetSpec.earliest());
         if (!start.equals(Request.Start.END)
-                && first.entrySet().stream().anyMatch(each -> each.getValue() > 0 && each.getValue().equals(offsets.get(each.getKey())))) {
-            plan.notes().add("topic " + topic + " no longer has its records before the offsets " + first.values() + ", so the new results of " + stage.id() + " lack them");
+                && first.entrySet().stream()
+                        .anyMatch(each -> each.getValue() > 0 && each.getValue().equals(offsets.get(each.getKey())))) {
+            plan.notes()
+                    .add("topic " + topic + " no longer has its records before the offsets " + first.values()
+                            + ", so the new results of " + stage.id() + " lack them");
         }
         return offsets;
     }
@@ -192,7 +210,9 @@ final class Planner {
             Set<String> read = new TreeSet<>(cluster.topicsReadByOther(group));
             read.retainAll(plan.journal().emptied().keySet());
             if (!read.isEmpty()) {
-                plan.notes().add("group " + group + " also reads " + read + ", and gets the results again; reset it if it has state");
+                plan.notes()
+                        .add("group " + group + " also reads " + read
+                                + ", and gets the results again; reset it if it has state");
             }
         }
     }

@@ -1,8 +1,8 @@
 package io.splashdam.app.reset;
 
-import java.util.List;
 import io.splashdam.connect.pipeline.TopicDefinition;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import org.apache.kafka.clients.admin.OffsetSpec;
 
@@ -16,7 +16,13 @@ import org.apache.kafka.clients.admin.OffsetSpec;
  * @param declared the topics of the pipeline file
  */
 record Request(
-        String pipelineId, Set<String> selected, Start start, boolean rereadsSources, Set<String> emptied, Set<String> kept, List<TopicDefinition> declared) {
+        String pipelineId,
+        Set<String> selected,
+        Start start,
+        boolean rereadsSources,
+        Set<String> emptied,
+        Set<String> kept,
+        List<TopicDefinition> declared) {
     /** The position at which the applications start to read their inputs. */
     record Start(OffsetSpec spec, String text) {
         static final Start BEGINNING = new Start(OffsetSpec.earliest(), "its beginning");

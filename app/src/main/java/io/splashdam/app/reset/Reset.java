@@ -50,13 +50,19 @@ final class Reset {
         this.stages = stages;
         this.err = err;
         Set<String> topics = cluster.topics();
-        Stream.concat(Stream.of(request.pipelineId()), stages.stream().filter(stage -> stage.application() != null).map(Stage::id))
+        Stream.concat(
+                        Stream.of(request.pipelineId()),
+                        stages.stream()
+                                .filter(stage -> stage.application() != null)
+                                .map(Stage::id))
                 .map(ResetMarker::topicOf)
                 .filter(topics::contains)
                 .distinct()
                 .forEach(topic -> interrupted.addPending(cluster.values(topic).getOrDefault(ResetMarker.KEY, "")));
         for (String topic : request.emptied()) {
-            if (!topics.contains(topic) && !interrupted.emptied().containsKey(topic) && interrupted.deleted().values().stream().noneMatch(own -> own.contains(topic))) {
+            if (!topics.contains(topic)
+                    && !interrupted.emptied().containsKey(topic)
+                    && interrupted.deleted().values().stream().noneMatch(own -> own.contains(topic))) {
                 throw CommandFailure.notFound("--empty-topic " + topic + ": there is no such topic", "check the name");
             }
         }
@@ -73,16 +79,22 @@ final class Reset {
         Set<String> emptied = new TreeSet<>(request.emptied());
         emptied.addAll(interrupted.emptied().keySet());
         if (request.rereadsSources()) {
-            stages.stream().filter(stage -> stage.kind() == Stage.Kind.SOURCE).forEach(source -> emptied.addAll(source.writes()));
+            stages.stream()
+                    .filter(stage -> stage.kind() == Stage.Kind.SOURCE)
+                    .forEach(source -> emptied.addAll(source.writes()));
         }
         for (String topic : request.kept()) {
             if (emptied.contains(topic)) {
-                throw CommandFailure.usage("--keep-topic " + topic + ": another option or an unfinished reset empties it", "remove the option");
+                throw CommandFailure.usage(
+                        "--keep-topic " + topic + ": another option or an unfinished reset empties it",
+                        "remove the option");
             }
         }
         List<Stage> selected = stages.stream()
                 .filter(stage -> stage.application() != null)
-                .filter(stage -> request.selected().isEmpty() || request.selected().contains(stage.id()) || interrupted.deleted().containsKey(stage.id()))
+                .filter(stage -> request.selected().isEmpty()
+                        || request.selected().contains(stage.id())
+                        || interrupted.deleted().containsKey(stage.id()))
                 .toList();
         return new Scope(stages, selected, emptied, request.kept());
     }
@@ -106,7 +118,9 @@ final class Reset {
             awaitStopped(timeoutMs);
             Plan plan = new Planner(cluster, scope, request, interrupted).plan();
             // Without applications, the progress is recorded under the id of the pipeline.
-            Set<String> marked = plan.offsets().isEmpty() ? Set.of(request.pipelineId()) : plan.offsets().keySet();
+            Set<String> marked = plan.offsets().isEmpty()
+                    ? Set.of(request.pipelineId())
+                    : plan.offsets().keySet();
             if (plan.changesAnything()) {
                 cluster.mark(marked, plan.journal().asPending());
                 change(plan, locked);
@@ -130,7 +144,10 @@ final class Reset {
             plan.offsets().forEach(cluster::commit);
             locked.forEach(StateDirectory::clean);
         } catch (CommandFailure failure) {
-            throw new CommandFailure(failure.exitCode(), failure.line(), "the applications cannot start until the reset has been repeated");
+            throw new CommandFailure(
+                    failure.exitCode(),
+                    failure.line(),
+                    "the applications cannot start until the reset has been repeated");
         }
     }
 
@@ -139,7 +156,10 @@ final class Reset {
                 ? transactionalId.equals(work(stage))
                 : transactionalId.matches(Pattern.quote(stage.id()) + THREAD)
                         // Thread 0 of the application a-1 and thread 1-0 of a have the same id.
-                        && scope.unaffected().stream().noneMatch(other -> other.application() != null && other.id().length() > stage.id().length() && transactionalId.startsWith(other.id() + "-"));
+                        && scope.unaffected().stream()
+                                .noneMatch(other -> other.application() != null
+                                        && other.id().length() > stage.id().length()
+                                        && transactionalId.startsWith(other.id() + "-"));
     }
 
     /** Returns the name under which a stage takes part in elections. It is the transactional id of a connector. */
@@ -154,10 +174,13 @@ final class Reset {
     private static Optional<StateDirectory> lock(Stage stage) {
         Path root = Objects.requireNonNull(stage.application()).stateDirectory();
         try {
-            return Files.isDirectory(root.resolve(stage.id())) ? Optional.of(StateDirectory.open(root, stage.id())) : Optional.empty();
+            return Files.isDirectory(root.resolve(stage.id()))
+                    ? Optional.of(StateDirectory.open(root, stage.id()))
+                    : Optional.empty();
         } catch (StartFailure e) {
             throw e.kind() == StartFailure.Kind.LOCKED_STATE_DIRECTORY
-                    ? new CommandFailure(ExitCode.CONFLICT, stage + " is running with its state in " + root, "stop it first")
+                    ? new CommandFailure(
+                            ExitCode.CONFLICT, stage + " is running with its state in " + root, "stop it first")
                     : new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), "");
         }
     }
@@ -182,11 +205,15 @@ final class Reset {
 
     private List<Stage> running() {
         Set<String> active = cluster.groups().stream()
-                .filter(group -> group.groupState().filter(state -> state != GroupState.EMPTY && state != GroupState.DEAD).isPresent())
+                .filter(group -> group.groupState()
+                        .filter(state -> state != GroupState.EMPTY && state != GroupState.DEAD)
+                        .isPresent())
                 .map(GroupListing::groupId)
                 .collect(Collectors.toSet());
         return scope.reset().stream()
-                .filter(stage -> active.contains(work(stage)) || active.contains(work(stage) + "-election") || cluster.hasMembers(LogClient.presenceGroup(work(stage))))
+                .filter(stage -> active.contains(work(stage))
+                        || active.contains(work(stage) + "-election")
+                        || cluster.hasMembers(LogClient.presenceGroup(work(stage))))
                 .toList();
     }
 }

@@ -1,7 +1,7 @@
 package io.splashdam.app.reset;
 
-import io.splashdam.app.stopped.StoppedBroker;
 import io.splashdam.app.run.PipelineDefinition;
+import io.splashdam.app.stopped.StoppedBroker;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.connect.pipeline.TopicDefinition;
 import io.splashdam.shell.CommandFailure;
@@ -63,19 +63,31 @@ public final class ResetCommand implements Callable<Integer> {
             description = "The application to reset. With FILE, its id or name; repeatable (default: all).")
     private List<String> applicationIds = new ArrayList<>();
 
-    @Option(names = "--embedded", paramLabel = "DIR", description = "The data directory of a broker that is not running.")
+    @Option(
+            names = "--embedded",
+            paramLabel = "DIR",
+            description = "The data directory of a broker that is not running.")
     private @Nullable String embedded;
 
-    @Option(names = {"--bootstrap", "--bootstrap-server"}, paramLabel = "HOST:PORT", description = "A cluster of Splashdam or Apache Kafka.")
+    @Option(
+            names = {"--bootstrap", "--bootstrap-server"},
+            paramLabel = "HOST:PORT",
+            description = "A cluster of Splashdam or Apache Kafka.")
     private @Nullable String bootstrap;
 
-    @Option(names = "--command-config", paramLabel = "FILE", description = "A client.properties with the address, TLS settings and credentials for the cluster.")
+    @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description = "A client.properties with the address, TLS settings and credentials for the cluster.")
     private @Nullable Path clientFile;
 
     @Option(names = "--classpath", paramLabel = "JAR", description = "With FILE: as for `splashdam run`.")
     private List<String> classpath = new ArrayList<>();
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "As for `splashdam run`. Without FILE, only state.dir. Repeatable.")
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "As for `splashdam run`. Without FILE, only state.dir. Repeatable.")
     private List<String> settings = new ArrayList<>();
 
     @ArgGroup(exclusive = true)
@@ -97,13 +109,18 @@ public final class ResetCommand implements Callable<Integer> {
         String time;
     }
 
-    @Option(names = "--reread-sources", description = "Also empty the topics of the sources, which then read their files and tables again.")
+    @Option(
+            names = "--reread-sources",
+            description = "Also empty the topics of the sources, which then read their files and tables again.")
     private boolean rereadsSources;
 
     @Option(names = "--empty-topic", paramLabel = "NAME", description = "Also empty this topic. Repeatable.")
     private List<String> emptied = new ArrayList<>();
 
-    @Option(names = "--keep-topic", paramLabel = "NAME", description = "Keep the records of this output, for example because others write it too. Repeatable.")
+    @Option(
+            names = "--keep-topic",
+            paramLabel = "NAME",
+            description = "Keep the records of this output, for example because others write it too. Repeatable.")
     private List<String> kept = new ArrayList<>();
 
     @Option(names = "--execute", description = "Execute the reset. It can be repeated after a failure.")
@@ -126,14 +143,18 @@ public final class ResetCommand implements Callable<Integer> {
         try {
             plan = file == null ? resetApplication() : resetPipeline();
         } catch (LogAccessFailure e) {
-            throw new CommandFailure(LogAccessFailure.isTimeout(e) ? ExitCode.UNREACHABLE : ExitCode.FAILED, String.valueOf(e.getMessage()), "");
+            throw new CommandFailure(
+                    LogAccessFailure.isTimeout(e) ? ExitCode.UNREACHABLE : ExitCode.FAILED,
+                    String.valueOf(e.getMessage()),
+                    "");
         }
         plan.print(terminal.out(), output.isJson(), isExecuted);
         terminal.out().flush();
         if (!plan.changesAnything()) {
             terminal.err().println("there is nothing to reset");
         } else {
-            terminal.err().println(isExecuted ? "the reset is complete" : "nothing was changed; add --execute to reset");
+            terminal.err()
+                    .println(isExecuted ? "the reset is complete" : "nothing was changed; add --execute to reset");
         }
         return ExitCode.OK.number();
     }
@@ -147,10 +168,17 @@ public final class ResetCommand implements Callable<Integer> {
         }
         PipelineDefinition definition = PipelineDefinition.read(clientFile, file, settings, options);
         PipelineParts parts = definition.parts();
-        Request request = request(parts.id(), applicationIds.stream().map(name -> idOf(name, parts)).toList(), parts.topics());
+        Request request = request(
+                parts.id(),
+                applicationIds.stream().map(name -> idOf(name, parts)).toList(),
+                parts.topics());
         Path data = definition.embedded();
         try (Cluster cluster = data == null
-                ? new Cluster(ConnectOptions.to(String.valueOf(definition.bootstrap()), definition.clientSettings()).withFile(clientFile), timeout.ms(), () -> {})
+                ? new Cluster(
+                        ConnectOptions.to(String.valueOf(definition.bootstrap()), definition.clientSettings())
+                                .withFile(clientFile),
+                        timeout.ms(),
+                        () -> {})
                 : open(data, definition.brokerSettings())) {
             return reset(cluster, request, Stages.of(parts, cluster.topics()));
         }
@@ -168,14 +196,17 @@ public final class ResetCommand implements Callable<Integer> {
     }
 
     private String idOf(String name, PipelineParts parts) {
-        List<String> ids = parts.applications().stream().map(each -> each.config().applicationId()).toList();
+        List<String> ids = parts.applications().stream()
+                .map(each -> each.config().applicationId())
+                .toList();
         return ids.contains(name)
                 ? name
                 : parts.applications().stream()
                         .filter(each -> each.name().equals(name))
                         .map(each -> each.config().applicationId())
                         .findFirst()
-                        .orElseThrow(() -> CommandFailure.notFound(file + " has no application " + name, "it has " + ids));
+                        .orElseThrow(
+                                () -> CommandFailure.notFound(file + " has no application " + name, "it has " + ids));
     }
 
     private Plan resetApplication() {
@@ -199,9 +230,8 @@ public final class ResetCommand implements Callable<Integer> {
         Request request = request(id, applicationIds, List.of());
         var connect = new ConnectOptions().withFile(clientFile);
         Optional.ofNullable(bootstrap).ifPresent(connect::bootstrap);
-        try (Cluster cluster = embedded == null
-                ? new Cluster(connect, timeout.ms(), () -> {})
-                : open(Path.of(embedded), Map.of())) {
+        try (Cluster cluster =
+                embedded == null ? new Cluster(connect, timeout.ms(), () -> {}) : open(Path.of(embedded), Map.of())) {
             return reset(cluster, request, List.of(Stages.of(id, state, cluster)));
         }
     }
@@ -210,7 +240,14 @@ public final class ResetCommand implements Callable<Integer> {
         Request.Start start = target.time != null
                 ? Request.Start.at(TimeText.ofOption("--to-datetime", target.time, InstantSource.system()))
                 : target.isLatest ? Request.Start.END : Request.Start.BEGINNING;
-        return new Request(pipelineId, Set.copyOf(selected), start, rereadsSources, Set.copyOf(emptied), Set.copyOf(kept), declared);
+        return new Request(
+                pipelineId,
+                Set.copyOf(selected),
+                start,
+                rereadsSources,
+                Set.copyOf(emptied),
+                Set.copyOf(kept),
+                declared);
     }
 
     private Plan reset(Cluster cluster, Request request, List<Stage> stages) {

@@ -41,7 +41,9 @@ final class Scope {
         while (hasGrown) {
             hasGrown = addOutputs();
             for (Stage stage : stages) {
-                if (emptied.stream().anyMatch(topic -> stage.reads().contains(topic) || stage.writes().contains(topic))) {
+                if (emptied.stream()
+                        .anyMatch(topic ->
+                                stage.reads().contains(topic) || stage.writes().contains(topic))) {
                     hasGrown |= reset.add(stage);
                 }
             }
@@ -51,7 +53,10 @@ final class Scope {
     private boolean addOutputs() {
         int before = emptied.size();
         for (Stage stage : reset()) {
-            stage.writes().stream().filter(topic -> !kept.contains(topic)).sorted().forEach(this::empty);
+            stage.writes().stream()
+                    .filter(topic -> !kept.contains(topic))
+                    .sorted()
+                    .forEach(this::empty);
             String letters = stage.deadLetters();
             if (letters != null && !kept.contains(letters) && writers(letters).allMatch(reset::contains)) {
                 emptied.add(letters);
@@ -74,7 +79,10 @@ final class Scope {
         Set<String> reached = new HashSet<>();
         Deque<String> open = new ArrayDeque<>(List.of(topic));
         while (!open.isEmpty()) {
-            readers(open.pop()).flatMap(stage -> stage.writes().stream()).filter(reached::add).forEach(open::add);
+            readers(open.pop())
+                    .flatMap(stage -> stage.writes().stream())
+                    .filter(reached::add)
+                    .forEach(open::add);
         }
         return reached.contains(topic) || writers(topic).anyMatch(stage -> stage.kind() == Stage.Kind.SOURCE);
     }

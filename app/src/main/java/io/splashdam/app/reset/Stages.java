@@ -72,7 +72,14 @@ final class Stages {
         SourceConnector source = connector.source();
         return source != null
                 ? new Stage(Stage.Kind.SOURCE, connector.name(), Set.of(), topics, letters, source.resetAdvice(), null)
-                : new Stage(Stage.Kind.SINK, connector.name(), topics, Set.of(), letters, Objects.requireNonNull(connector.sink()).resetAdvice(), null);
+                : new Stage(
+                        Stage.Kind.SINK,
+                        connector.name(),
+                        topics,
+                        Set.of(),
+                        letters,
+                        Objects.requireNonNull(connector.sink()).resetAdvice(),
+                        null);
     }
 
     private static Stage of(PipelineApplication application, Set<String> topics) {
@@ -85,17 +92,24 @@ final class Stages {
         Set<String> writes = new TreeSet<>();
         String advice = "";
         for (SubTopology part : topology.subTopologies()) {
-            part.stores().stream().filter(StoreSpec::hasOwnChangelog).forEach(store -> internal.add(topology.changelogTopic(id, store.name())));
+            part.stores().stream()
+                    .filter(StoreSpec::hasOwnChangelog)
+                    .forEach(store -> internal.add(topology.changelogTopic(id, store.name())));
             for (SourceNode source : part.sources()) {
-                List<String> inputs = inputs(source, id, topics).filter(topic -> !topology.isRepartition(topic)).toList();
+                List<String> inputs = inputs(source, id, topics)
+                        .filter(topic -> !topology.isRepartition(topic))
+                        .toList();
                 reads.addAll(inputs);
-                if (part.childrenOf(source.name()).stream().anyMatch(child -> child instanceof ProcessorNode node && node.operator().isTableSource())) {
+                if (part.childrenOf(source.name()).stream()
+                        .anyMatch(child -> child instanceof ProcessorNode node
+                                && node.operator().isTableSource())) {
                     tables.addAll(inputs);
                 }
             }
             for (SinkNode sink : part.sinks()) {
                 if (sink.topicExtractor() != null) {
-                    advice = "the topics that it chooses for each record keep their records unless you add --empty-topic";
+                    advice =
+                            "the topics that it chooses for each record keep their records unless you add --empty-topic";
                 } else if (!topology.isRepartition(sink.topic())) {
                     writes.add(sink.topic());
                 }
@@ -105,7 +119,14 @@ final class Stages {
         topology.globals().forEach(part -> globals.addAll(part.sources().get(0).topics()));
         reads.addAll(globals);
         Path state = Path.of(String.valueOf(application.config().originals().get("state.dir")));
-        return new Stage(Stage.Kind.APPLICATION, id, reads, writes, application.deadLetterTopic(), advice, new Stage.Application(tables, globals, internal, state));
+        return new Stage(
+                Stage.Kind.APPLICATION,
+                id,
+                reads,
+                writes,
+                application.deadLetterTopic(),
+                advice,
+                new Stage.Application(tables, globals, internal, state));
     }
 
     private static Stream<String> inputs(SourceNode source, String id, Set<String> topics) {

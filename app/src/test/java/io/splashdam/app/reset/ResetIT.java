@@ -3,6 +3,7 @@ package io.splashdam.app.reset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.app.CommandRun;
 import io.splashdam.broker.Splashdam;
@@ -88,21 +89,23 @@ class ResetIT {
     @BeforeEach
     void writePipeline() throws IOException, SQLException {
         Files.writeString(temp.resolve("lines"), "a b c\na b\na\n");
-        Files.write(temp.resolve("p.properties"), List.of(
-                "app.split.class=" + Split.class.getName(),
-                "app.split.application.id=p",
-                "app.sum.class=" + Sum.class.getName(),
-                "topic.words.partitions=3",
-                "topic.words.retention.ms=-1",
-                "source.in.type=file",
-                "source.in.path=" + temp.resolve("lines"),
-                "source.in.topic=raw",
-                "sink.out.type=jdbc",
-                "sink.out.topics=sums",
-                "sink.out.url=" + url(),
-                "sink.out.table=sums",
-                "sink.out.columns=word,total",
-                "sink.out.key.columns=word"));
+        Files.write(
+                temp.resolve("p.properties"),
+                List.of(
+                        "app.split.class=" + Split.class.getName(),
+                        "app.split.application.id=p",
+                        "app.sum.class=" + Sum.class.getName(),
+                        "topic.words.partitions=3",
+                        "topic.words.retention.ms=-1",
+                        "source.in.type=file",
+                        "source.in.path=" + temp.resolve("lines"),
+                        "source.in.topic=raw",
+                        "sink.out.type=jdbc",
+                        "sink.out.topics=sums",
+                        "sink.out.url=" + url(),
+                        "sink.out.table=sums",
+                        "sink.out.columns=word,total",
+                        "sink.out.key.columns=word"));
         sql("CREATE TABLE sums (word VARCHAR(9) PRIMARY KEY, total BIGINT)");
         place = "--embedded " + temp.resolve("data");
     }
@@ -180,12 +183,15 @@ class ResetIT {
     @Tag("soak")
     void aRunningApplicationOrConnectorIsRefused() throws Exception {
         run();
-        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"), Map.of("group.initial.rebalance.delay.ms", "0"))) {
+        try (Splashdam splashdam =
+                Splashdam.open(temp.resolve("data"), Map.of("group.initial.rebalance.delay.ms", "0"))) {
             assertThat(command("reset FILE --execute").exitCode()).isEqualTo(5);
             String bootstrap = splashdam.listen(0);
             place = "--bootstrap " + bootstrap + " --set state.dir=" + temp.resolve("none");
             for (LogClient log : List.of(Embedded.on(splashdam), KafkaCluster.at(bootstrap, Map.of()))) {
-                StreamsConfig config = StreamsConfig.of("p-sum").with("exchange", "local").with("state.dir", temp.resolve("own").toString());
+                StreamsConfig config = StreamsConfig.of("p-sum")
+                        .with("exchange", "local")
+                        .with("state.dir", temp.resolve("own").toString());
                 try (KafkaStreams app = new KafkaStreams(Sum.topology(), config, log)) {
                     app.start();
                     assertRefused("application p-sum is running");
@@ -204,11 +210,24 @@ class ResetIT {
     @Test
     @Tag("soak")
     void aClusterIsResetAfterItsInstanceWasKilled() throws Exception {
-        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"), Map.of("group.initial.rebalance.delay.ms", "0"))) {
+        try (Splashdam splashdam =
+                Splashdam.open(temp.resolve("data"), Map.of("group.initial.rebalance.delay.ms", "0"))) {
             String bootstrap = splashdam.listen(0);
             place = "--bootstrap " + bootstrap + " --set state.dir=" + temp.resolve("state");
             assertThat(run()).isEqualTo(ONCE);
-            Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "transactional.id", "p-sum-" + UUID.randomUUID() + "-1", "group.id", "p-sum", "group.instance.id", "killed", "session.timeout.ms", 6000, "enable.auto.commit", false);
+            Map<String, Object> config = Map.of(
+                    "bootstrap.servers",
+                    bootstrap,
+                    "transactional.id",
+                    "p-sum-" + UUID.randomUUID() + "-1",
+                    "group.id",
+                    "p-sum",
+                    "group.instance.id",
+                    "killed",
+                    "session.timeout.ms",
+                    6000,
+                    "enable.auto.commit",
+                    false);
             var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
             try (var member = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
                 member.subscribe(List.of("raw"));
@@ -217,7 +236,8 @@ class ResetIT {
                 }
                 producer.initTransactions();
                 producer.beginTransaction();
-                producer.sendOffsetsToTransaction(Map.of(new TopicPartition("words", 0), new OffsetAndMetadata(99)), member.groupMetadata());
+                producer.sendOffsetsToTransaction(
+                        Map.of(new TopicPartition("words", 0), new OffsetAndMetadata(99)), member.groupMetadata());
             }
 
             assertThat(ok("reset FILE --execute").out()).contains("p-sum-words-repartition");
@@ -236,7 +256,8 @@ class ResetIT {
 
     private List<String> deleted(String id) throws IOException {
         List<String> topics = new ArrayList<>();
-        for (JsonNode step : Json.read(ok("reset -o json --application-id " + id).out()).path("steps")) {
+        for (JsonNode step :
+                Json.read(ok("reset -o json --application-id " + id).out()).path("steps")) {
             if (step.path("action").asText().equals("delete topic")) {
                 topics.add(step.path("name").asText());
             }
@@ -265,7 +286,8 @@ class ResetIT {
     }
 
     private CommandRun command(String line) {
-        return CommandRun.of((line.replace("FILE", temp.resolve("p.properties").toString()) + " " + place).split(" ", -1));
+        return CommandRun.of(
+                (line.replace("FILE", temp.resolve("p.properties").toString()) + " " + place).split(" ", -1));
     }
 
     private void sql(String statement) throws SQLException {

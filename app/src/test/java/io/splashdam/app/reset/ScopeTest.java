@@ -2,6 +2,7 @@ package io.splashdam.app.reset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +23,17 @@ class ScopeTest {
 
         assertThat(scope.reset()).containsExactly(CLEAN, SUM);
         assertThat(scope.emptied()).containsExactly("mid", "sums");
-        assertThat(scope.writtenAgain()).as("dead letters that the source writes too").containsExactly("bad");
+        assertThat(scope.writtenAgain())
+                .as("dead letters that the source writes too")
+                .containsExactly("bad");
     }
 
     @Test
     void anEmptiedTopicResetsItsWritersAndReaders() {
-        assertThat(new Scope(ALL, List.of(SUM), Set.of("mid"), Set.of()).reset()).containsExactly(CLEAN, SUM);
-        assertThat(new Scope(ALL, List.of(), Set.of("raw"), Set.of()).emptied()).containsExactly("bad", "mid", "raw", "sums");
+        assertThat(new Scope(ALL, List.of(SUM), Set.of("mid"), Set.of()).reset())
+                .containsExactly(CLEAN, SUM);
+        assertThat(new Scope(ALL, List.of(), Set.of("raw"), Set.of()).emptied())
+                .containsExactly("bad", "mid", "raw", "sums");
     }
 
     @Test
@@ -36,19 +41,37 @@ class ScopeTest {
         Stage back = application("back", "sums", "mid");
         Stage mixed = application("mixed", "other", "raw");
 
-        assertThatThrownBy(() -> new Scope(List.of(SUM, back), List.of(back), Set.of(), Set.of())).hasMessageContaining("--keep-topic mid");
-        assertThatThrownBy(() -> new Scope(List.of(SOURCE, mixed), List.of(mixed), Set.of(), Set.of())).hasMessageContaining("--empty-topic raw");
+        assertThatThrownBy(() -> new Scope(List.of(SUM, back), List.of(back), Set.of(), Set.of()))
+                .hasMessageContaining("--keep-topic mid");
+        assertThatThrownBy(() -> new Scope(List.of(SOURCE, mixed), List.of(mixed), Set.of(), Set.of()))
+                .hasMessageContaining("--empty-topic raw");
     }
 
     @Test
     void anApplicationDoesNotClaimTheTopicsOfOneWithALongerOrShorterId() {
-        Set<String> topics = Set.of("a-x-changelog", "a-KSTREAM-MAP-0000000001-repartition", "a-store-definitions", "a-b-own-changelog", "a-b-x-changelog", "a-b-y-changelog", "a-b-store-definitions", "a-c-x-changelog", "a-out");
+        Set<String> topics = Set.of(
+                "a-x-changelog",
+                "a-KSTREAM-MAP-0000000001-repartition",
+                "a-store-definitions",
+                "a-b-own-changelog",
+                "a-b-x-changelog",
+                "a-b-y-changelog",
+                "a-b-store-definitions",
+                "a-c-x-changelog",
+                "a-out");
         Map<String, Set<String>> claims = Map.of("a", Set.of("a-b-own-changelog"), "a-b", Set.of("a-b-x-changelog"));
 
-        InternalTopics shorter = InternalTopics.of("a", topics, claims.keySet(), id -> claims.getOrDefault(id, Set.of()));
-        InternalTopics longer = InternalTopics.of("a-b", topics, claims.keySet(), id -> claims.getOrDefault(id, Set.of()));
+        InternalTopics shorter =
+                InternalTopics.of("a", topics, claims.keySet(), id -> claims.getOrDefault(id, Set.of()));
+        InternalTopics longer =
+                InternalTopics.of("a-b", topics, claims.keySet(), id -> claims.getOrDefault(id, Set.of()));
 
-        assertThat(shorter.own()).containsExactlyInAnyOrder("a-x-changelog", "a-KSTREAM-MAP-0000000001-repartition", "a-store-definitions", "a-b-own-changelog");
+        assertThat(shorter.own())
+                .containsExactlyInAnyOrder(
+                        "a-x-changelog",
+                        "a-KSTREAM-MAP-0000000001-repartition",
+                        "a-store-definitions",
+                        "a-b-own-changelog");
         assertThat(shorter.doubtful()).containsExactly("a-b-y-changelog", "a-c-x-changelog");
         assertThat(longer.own()).containsExactly("a-b-store-definitions", "a-b-x-changelog");
         assertThat(longer.doubtful()).containsExactly("a-b-y-changelog");

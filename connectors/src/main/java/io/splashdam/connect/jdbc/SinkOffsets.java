@@ -1,7 +1,5 @@
 package io.splashdam.connect.jdbc;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
 import java.io.IOException;
@@ -13,6 +11,8 @@ import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores the offsets of a sink in a table of the target database. A new instance increments the epoch of its
@@ -90,7 +90,8 @@ final class SinkOffsets {
         }
         // The search for the table can roll back, which must not undo the changes for other topics.
         connection.commit();
-        String table = DatabaseTable.find(sink.database(), connection, sink.table()).sql();
+        String table =
+                DatabaseTable.find(sink.database(), connection, sink.table()).sql();
         boolean hasRows = hasRow("SELECT 1 FROM " + table);
         if (hasRows && sink.keyColumns().isEmpty()) {
             throw new IOException("table " + sink.table() + " has rows of an earlier topic " + topic + ", which was"

@@ -1,11 +1,9 @@
 package io.splashdam.connect.runtime;
 
-import io.splashdam.streams.engine.runtime.CompactedTopic;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.runtime.CompactedTopic;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.task.Outputs;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +14,8 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores the source offsets of an application in a compacted topic with one partition,

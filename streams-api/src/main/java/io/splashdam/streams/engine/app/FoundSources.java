@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.changes.StoreDefinitions;
-import io.splashdam.streams.engine.runtime.ResetMarker;
 import io.splashdam.streams.engine.dsl.UserChoices;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
+import io.splashdam.streams.engine.runtime.ResetMarker;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -97,7 +97,8 @@ public final class FoundSources {
 
     /** What the application has made itself; a pattern for everything does not mean that. */
     private boolean isOwn(String topic) {
-        return topic.equals(StoreDefinitions.topic(applicationId)) || topic.equals(ResetMarker.topicOf(applicationId))
+        return topic.equals(StoreDefinitions.topic(applicationId))
+                || topic.equals(ResetMarker.topicOf(applicationId))
                 || (topic.startsWith(applicationId + "-")
                         && (topic.endsWith("-changelog") || topic.endsWith("-repartition")));
     }

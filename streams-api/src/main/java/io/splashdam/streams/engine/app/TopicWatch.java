@@ -204,7 +204,8 @@ final class TopicWatch implements AutoCloseable {
                             StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
                             "The source topics now have the partitions " + next.sourcePartitions() + ", so the keys of"
                                     + " store " + part.stores().get(0).name() + " would be spread over " + after
-                                    + " tasks instead of " + before + ". Reset the application with `splashdam reset`. Repartitioned.numberOfPartitions prevents this");
+                                    + " tasks instead of " + before
+                                    + ". Reset the application with `splashdam reset`. Repartitioned.numberOfPartitions prevents this");
                 }
             });
         }

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.runtime.ResetMarker;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.ResetMarker;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,7 +20,8 @@ final class StateReader {
     private static final String CHANGELOG = "-changelog";
 
     /** Matches from the beginning, so that application {@code a} does not claim the topics of {@code a-b}. */
-    private static final Pattern OF_OPERATOR = Pattern.compile("(COGROUPKSTREAM|KSTREAM|KTABLE)-[A-Z-]+-[0-9]{10}(-[a-zA-Z0-9-]+)?");
+    private static final Pattern OF_OPERATOR =
+            Pattern.compile("(COGROUPKSTREAM|KSTREAM|KTABLE)-[A-Z-]+-[0-9]{10}(-[a-zA-Z0-9-]+)?");
 
     private static final Pattern OF_TABLE = Pattern.compile("(.+)-STATE-STORE-[0-9]{10}");
 
@@ -53,20 +54,25 @@ final class StateReader {
                 repartitions.add(name);
             }
         }
-        return new StoredState(definitions, changelogs, repartitions, this::isWritten, this::hasUnread, this::isProcessed);
+        return new StoredState(
+                definitions, changelogs, repartitions, this::isWritten, this::hasUnread, this::isProcessed);
     }
 
     private boolean isGeneratedStore(String store) {
         Matcher table = OF_TABLE.matcher(store);
-        return OF_OPERATOR.matcher(store).matches() ? !store.endsWith(DeclaredState.EXPIRY) : table.matches() && hasOffsets(table.group(1));
+        return OF_OPERATOR.matcher(store).matches()
+                ? !store.endsWith(DeclaredState.EXPIRY)
+                : table.matches() && hasOffsets(table.group(1));
     }
 
     private boolean hasOffsets(String topic) {
-        return offsets().keySet().stream().anyMatch(partition -> partition.topic().equals(topic));
+        return offsets().keySet().stream()
+                .anyMatch(partition -> partition.topic().equals(topic));
     }
 
     private boolean isWritten(String store) {
-        return ends(EngineConfig.changelogTopic(applicationId, store)).values().stream().anyMatch(end -> end > 0);
+        return ends(EngineConfig.changelogTopic(applicationId, store)).values().stream()
+                .anyMatch(end -> end > 0);
     }
 
     private boolean hasUnread(String repartition) {
@@ -80,7 +86,8 @@ final class StateReader {
         try (ChangelogReader reader = logClient.changelog(partition.topic(), partition.partition())) {
             long at = Math.max(reader.beginningOffset(), offsets().getOrDefault(partition, 0L));
             while (at < reader.endOffset() && !isFound[0]) {
-                long next = reader.read(at, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> isFound[0] = true);
+                long next = reader.read(
+                        at, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> isFound[0] = true);
                 at = Math.max(next, reader.beginningOffset());
             }
         }

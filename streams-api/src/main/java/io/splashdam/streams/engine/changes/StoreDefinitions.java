@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.runtime.CompactedTopic;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.runtime.CompactedTopic;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutputTransaction;
 import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
@@ -26,7 +26,8 @@ public final class StoreDefinitions {
     /** Returns the definitions. The topic must exist. */
     public static Map<String, StoreDefinition> read(LogClient logClient, String applicationId) {
         Map<String, StoreDefinition> definitions = new TreeMap<>();
-        CompactedTopic.read(logClient, topic(applicationId)).forEach((store, text) -> definitions.put(store, StoreDefinition.parse(text)));
+        CompactedTopic.read(logClient, topic(applicationId))
+                .forEach((store, text) -> definitions.put(store, StoreDefinition.parse(text)));
         return definitions;
     }
 
@@ -34,12 +35,17 @@ public final class StoreDefinitions {
     static void write(LogClient logClient, String applicationId, Map<String, StoreDefinition> changed, long nowMs) {
         logClient.createTopicIfAbsent(topic(applicationId), 1, Map.of("cleanup.policy", "compact"));
         // A transaction would fence other instances that start at the same time. They write the same records.
-        try (OutputTransaction writer = logClient.transaction(applicationId, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
+        try (OutputTransaction writer =
+                logClient.transaction(applicationId, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
             Outputs.TopicOutput output = writer.topic(topic(applicationId));
             Row row = Row.reusable();
             changed.forEach((store, definition) -> {
                 row.key().wrapBytes(store.getBytes(StandardCharsets.UTF_8));
-                row.value().wrapBytes(definition.fields().isEmpty() ? null : definition.toString().getBytes(StandardCharsets.UTF_8));
+                row.value()
+                        .wrapBytes(
+                                definition.fields().isEmpty()
+                                        ? null
+                                        : definition.toString().getBytes(StandardCharsets.UTF_8));
                 output.append(0, row.reuse(nowMs, List.of(), null));
             });
             writer.commit();

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.kafka;
 
-import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -11,6 +10,7 @@ import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +33,8 @@ final class KafkaPresence {
     }
 
     private void run(ClientSettings settings, String group) {
-        Map<String, Object> config = settings.member(IsolationLevel.READ_UNCOMMITTED, group, "", RangeAssignor.class, Map.of());
+        Map<String, Object> config =
+                settings.member(IsolationLevel.READ_UNCOMMITTED, group, "", RangeAssignor.class, Map.of());
         config.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
         config.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
         config.put(ConsumerConfig.CLIENT_ID_CONFIG, group + "-" + UUID.randomUUID());
@@ -42,7 +43,10 @@ final class KafkaPresence {
         } catch (WakeupException e) {
             log.debug("Left group {}", group);
         } catch (KafkaException e) {
-            log.info("Group {} cannot be joined ({}), so `splashdam reset` cannot see this instance", group, e.getMessage());
+            log.info(
+                    "Group {} cannot be joined ({}), so `splashdam reset` cannot see this instance",
+                    group,
+                    e.getMessage());
         }
     }
 

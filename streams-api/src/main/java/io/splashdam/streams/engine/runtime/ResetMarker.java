@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
-
 import io.splashdam.streams.engine.task.CommitMetadata;
+
 /**
  * Reads the topic {@code APPLICATION_ID-splashdam-reset}, in which {@code splashdam reset} records its progress (ADR 70). The topic
  * exists only if the application has been reset.

@@ -1,7 +1,5 @@
 package io.splashdam.broker.coordinator.group;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
 import io.splashdam.broker.coordinator.CoordinatorRuntime;
@@ -11,10 +9,12 @@ import io.splashdam.broker.coordinator.group.streams.StreamsGroupDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Runs the operations that concern several groups, by gathering the responses of their shards. What {@link

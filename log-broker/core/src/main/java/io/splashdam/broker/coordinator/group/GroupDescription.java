@@ -37,7 +37,8 @@ public record GroupDescription(
 
     static GroupDescription ofEmbeddedMember(String groupId) {
         var member = new DescribedMember("embedded", null, "embedded", "", new byte[0], new byte[0]);
-        return new GroupDescription(ErrorCode.NONE, null, groupId, ClassicGroupState.STABLE, "consumer", "", List.of(member));
+        return new GroupDescription(
+                ErrorCode.NONE, null, groupId, ClassicGroupState.STABLE, "consumer", "", List.of(member));
     }
 
     static GroupDescription failed(ErrorCode error, @Nullable String message, String groupId) {

@@ -105,9 +105,8 @@ public record BufferedChange(
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             // Reported below.
         }
-        throw new StateException(
-                "Store " + store + " holds records in the format of an earlier snapshot of Splashdam,"
-                        + " or of Kafka Streams before 2.6. Reset the application with `splashdam reset`");
+        throw new StateException("Store " + store + " holds records in the format of an earlier snapshot of Splashdam,"
+                + " or of Kafka Streams before 2.6. Reset the application with `splashdam reset`");
     }
 
     private static BufferedChange read(ByteBuffer from) {

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.operator.table;
 
-import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.DropNullKeys;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Row;
 
