@@ -132,4 +132,15 @@ public final class DriverDetails {
         }
         return seen;
     }
+
+    /** Returns the message about a source without serdes. */
+    public static String missingSerde() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in").to("out");
+        try (TopologyTestDriver unused = new TopologyTestDriver(builder.build())) {
+            return "";
+        } catch (RuntimeException e) {
+            return e.getMessage();
+        }
+    }
 }

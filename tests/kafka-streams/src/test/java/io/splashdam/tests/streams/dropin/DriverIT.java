@@ -30,6 +30,12 @@ class DriverIT {
     }
 
     @Test
+    void messagesNameTheCallsOfTheProgram() throws Exception {
+        assertThat((String) Library.SPLASHDAM.call(DriverDetails.class, "missingSerde"))
+                .contains("operator stream (DriverDetails.java:");
+    }
+
+    @Test
     void onlyKafkaStreamsSubtractsSuppressedValues() throws Exception {
         assertThat(SuppressedTotals.totals()).containsExactly("time limit: 4", "final windows: 3");
         assertThat(Library.SPLASHDAM.call(SuppressedTotals.class, "totals"))
