@@ -64,7 +64,8 @@ class StoresIT {
             producer.send(new ProducerRecord<>("in", null, 4_000L, "a", (String) null));
             producer.commitTransaction();
             producer.beginTransaction();
-            producer.send(new ProducerRecord<>("shop-prices-changelog", "aborted", "{}")).get();
+            producer.send(new ProducerRecord<>("shop-prices-changelog", "aborted", "{}"))
+                    .get();
             producer.abortTransaction();
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
         }
@@ -80,7 +81,9 @@ class StoresIT {
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(1)))
                 .count(Materialized.as("hourly"))
                 .toStream()
-                .to("hours", Produced.with(WindowedSerdes.timeWindowedSerdeFrom(String.class, 3_600_000), Serdes.Long()));
+                .to(
+                        "hours",
+                        Produced.with(WindowedSerdes.timeWindowedSerdeFrom(String.class, 3_600_000), Serdes.Long()));
         in.groupByKey()
                 .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofMinutes(1)))
                 .count(Materialized.as("visits"))
@@ -88,7 +91,8 @@ class StoresIT {
                 .to("sessions", Produced.with(WindowedSerdes.sessionWindowedSerdeFrom(String.class), Serdes.Long()));
         KTable<String, Price> prices = in.mapValues(text -> text == null ? null : new Price(new BigDecimal(text)))
                 .toTable(Materialized.as("prices", Serdes.String(), JsonSerde.of(Price.class)));
-        prices.suppress(Suppressed.untilTimeLimit(Duration.ofDays(1), Suppressed.BufferConfig.unbounded()).withName("held"));
+        prices.suppress(Suppressed.untilTimeLimit(Duration.ofDays(1), Suppressed.BufferConfig.unbounded())
+                .withName("held"));
         in.toTable(Materialized.as(Stores.persistentVersionedKeyValueStore("versions", Duration.ofDays(1))));
         return builder;
     }
@@ -109,7 +113,8 @@ class StoresIT {
 
     @Test
     void aDirectoryThatIsInUseIsRefused() {
-        assertThat(CommandRun.of("stores", "--application-id", "shop", "--embedded", data.toString()).exitCode())
+        assertThat(CommandRun.of("stores", "--application-id", "shop", "--embedded", data.toString())
+                        .exitCode())
                 .isEqualTo(5);
     }
 
@@ -119,7 +124,8 @@ class StoresIT {
         assertThat(stores("versions").out()).isEqualTo("b\t1.10\n");
         assertThat(stores("visits").out().lines())
                 .containsExactly(
-                        "a@1970-01-01T00:00:03Z/1970-01-01T00:00:04Z\t2", "b@1970-01-01T00:00:01Z/1970-01-01T00:00:02Z\t2");
+                        "a@1970-01-01T00:00:03Z/1970-01-01T00:00:04Z\t2",
+                        "b@1970-01-01T00:00:01Z/1970-01-01T00:00:02Z\t2");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.splashdam.streams;
 
-import java.util.List;
 import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
 import io.splashdam.streams.engine.app.AppQueries;
 import io.splashdam.streams.engine.app.CatchUp;
@@ -30,6 +29,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.app.StartChecks;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
+import io.splashdam.streams.engine.app.StartChecks;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.runtime.Engine;
 import io.splashdam.streams.engine.runtime.EngineConfig;

@@ -319,7 +319,10 @@ class BlockedFunctionIT {
         streams.start();
         until(() -> streams.metadataForLocalThreads().stream()
                         .noneMatch(thread -> thread.activeTasks().isEmpty())
-                && streams.metadataForLocalThreads().stream().mapToInt(thread -> thread.activeTasks().size()).sum() == 2
+                && streams.metadataForLocalThreads().stream()
+                                .mapToInt(thread -> thread.activeTasks().size())
+                                .sum()
+                        == 2
                 && app.state() == State.RUNNING);
         return streams;
     }

@@ -18,7 +18,11 @@ class CallSitesTest {
 
     @Test
     void aNodeIsNamedByTheMethodThatTheApplicationCalled() {
-        builder.stream("in").groupBy((key, value) -> value).count(Materialized.as("counts")).toStream().to("out");
+        builder.stream("in")
+                .groupBy((key, value) -> value)
+                .count(Materialized.as("counts"))
+                .toStream()
+                .to("out");
         Topology topology = builder.build();
 
         assertThat(methods(topology))
@@ -36,7 +40,9 @@ class CallSitesTest {
 
     @Test
     void aCallInsideAFunctionOfTheApplicationIsItsOwn() {
-        builder.stream("in").split().defaultBranch(Branched.withConsumer(rest -> List.of("out").forEach(rest::to)));
+        builder.stream("in")
+                .split()
+                .defaultBranch(Branched.withConsumer(rest -> List.of("out").forEach(rest::to)));
 
         assertThat(methods(builder.build())).containsExactly("stream", "split", "defaultBranch", "to");
     }

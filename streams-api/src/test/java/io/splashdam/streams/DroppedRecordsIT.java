@@ -61,7 +61,12 @@ class DroppedRecordsIT {
                 .windowedBy(SECONDS)
                 .count();
 
-        assertThat(run("local", List.of(oneAhead.get(0), oneAhead.get(1).subList(0, 2), oneAhead.get(1).subList(2, 3))))
+        assertThat(run(
+                        "local",
+                        List.of(
+                                oneAhead.get(0),
+                                oneAhead.get(1).subList(0, 2),
+                                oneAhead.get(1).subList(2, 3))))
                 .singleElement()
                 .returns(Cause.LATE, DroppedRecords::cause)
                 .returns(1L, DroppedRecords::count);
@@ -71,7 +76,10 @@ class DroppedRecordsIT {
     void behindARepartitionTopicTheMessageNamesWatermarksToo() throws Exception {
         byValue(Consumed.as("in")).windowedBy(SECONDS).count();
 
-        assertThat(run("topic", oneAhead)).singleElement().asString().contains("3 so far", "exchange=local", "withWatermarks");
+        assertThat(run("topic", oneAhead))
+                .singleElement()
+                .asString()
+                .contains("3 so far", "exchange=local", "withWatermarks");
     }
 
     @Test

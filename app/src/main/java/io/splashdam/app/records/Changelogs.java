@@ -33,10 +33,14 @@ final class Changelogs implements AutoCloseable {
         this.timeoutMs = timeoutMs;
         this.out = out;
         Map<String, Object> config = connect.clientConfig(Map.of(
-                "allow.auto.create.topics", false,
-                "enable.metrics.push", false,
-                "fetch.max.wait.ms", 20,
-                "default.api.timeout.ms", timeoutMs));
+                "allow.auto.create.topics",
+                false,
+                "enable.metrics.push",
+                false,
+                "fetch.max.wait.ms",
+                20,
+                "default.api.timeout.ms",
+                timeoutMs));
         // The settings of a profile must not change what is read, or commit offsets.
         config.remove("group.id");
         config.putAll(Map.of(
@@ -55,7 +59,8 @@ final class Changelogs implements AutoCloseable {
         if (topics.contains(StoreDefinitions.topic(applicationId))) {
             var latest = new LatestRecords(false);
             read(StoreDefinitions.topic(applicationId), null, latest);
-            latest.sorted().forEach(record -> stores.put(text(record.key()), StoreDefinition.parse(text(record.value()))));
+            latest.sorted()
+                    .forEach(record -> stores.put(text(record.key()), StoreDefinition.parse(text(record.value()))));
             return stores;
         }
         for (String topic : topics) {

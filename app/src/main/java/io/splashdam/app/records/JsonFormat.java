@@ -1,8 +1,8 @@
 package io.splashdam.app.records;
 
-import io.splashdam.shell.Notation;
 import io.splashdam.shell.ByteFormat;
 import io.splashdam.shell.Json;
+import io.splashdam.shell.Notation;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

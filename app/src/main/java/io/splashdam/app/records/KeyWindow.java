@@ -47,12 +47,15 @@ record KeyWindow(boolean isSession, long sizeMs, boolean hasSequence) {
         private static long sizeMs(String text) {
             long sizeMs;
             try {
-                sizeMs = text.matches("[0-9]+") ? Long.parseLong(text) : Duration.parse(text).toMillis();
+                sizeMs = text.matches("[0-9]+")
+                        ? Long.parseLong(text)
+                        : Duration.parse(text).toMillis();
             } catch (NumberFormatException | DateTimeParseException | ArithmeticException e) {
                 sizeMs = 0;
             }
             if (sizeMs <= 0) {
-                throw new TypeConversionException("unknown window '" + text + "'; use session, time, or a size such as PT1H");
+                throw new TypeConversionException(
+                        "unknown window '" + text + "'; use session, time, or a size such as PT1H");
             }
             return sizeMs;
         }
@@ -74,7 +77,8 @@ record KeyWindow(boolean isSession, long sizeMs, boolean hasSequence) {
             public byte[] print(byte[] bytes) {
                 long startMs = startMs(bytes);
                 Long endMs = endMs(bytes, startMs);
-                String window = "@" + Instant.ofEpochMilli(startMs) + (endMs == null ? "" : "/" + Instant.ofEpochMilli(endMs));
+                String window =
+                        "@" + Instant.ofEpochMilli(startMs) + (endMs == null ? "" : "/" + Instant.ofEpochMilli(endMs));
                 var text = new ByteArrayOutputStream();
                 text.writeBytes(inner.print(key(bytes)));
                 text.writeBytes(window.getBytes(StandardCharsets.UTF_8));

@@ -1,7 +1,7 @@
 package io.splashdam.app.records;
 
-import io.splashdam.shell.Notation;
 import io.splashdam.shell.ByteFormat;
+import io.splashdam.shell.Notation;
 import io.splashdam.shell.OutputOptions;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -45,7 +45,11 @@ final class PrintOptions {
     @Option(names = "-Z", description = "Print NULL for keys and values that are null.")
     private boolean printNull;
 
-    @Option(names = "--key-window", paramLabel = "WINDOW", converter = KeyWindow.Converter.class, description = KeyWindow.HELP)
+    @Option(
+            names = "--key-window",
+            paramLabel = "WINDOW",
+            converter = KeyWindow.Converter.class,
+            description = KeyWindow.HELP)
     private @Nullable KeyWindow keyWindow;
 
     PrintFormat format(OutputOptions output, RecordOptions records) {

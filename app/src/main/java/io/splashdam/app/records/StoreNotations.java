@@ -30,7 +30,8 @@ record StoreNotations(StoreDefinition definition) {
 
         @Override
         public Object value(byte[] bytes) {
-            return ByteFormat.UTF8.value(bytes) instanceof String text && text.chars().noneMatch(Character::isISOControl)
+            return ByteFormat.UTF8.value(bytes) instanceof String text
+                            && text.chars().noneMatch(Character::isISOControl)
                     ? text
                     : "0x" + HexFormat.of().formatHex(bytes);
         }
@@ -41,7 +42,8 @@ record StoreNotations(StoreDefinition definition) {
     KeyWindow storeWindow() {
         String size = definition.get(StoreDefinition.WINDOW_SIZE);
         return switch (definition.get(StoreDefinition.KIND)) {
-            case "window" -> KeyWindow.ofSize(size.isEmpty() ? 0 : Long.parseLong(size)).inChangelog();
+            case "window" ->
+                KeyWindow.ofSize(size.isEmpty() ? 0 : Long.parseLong(size)).inChangelog();
             case "session" -> KeyWindow.SESSION;
             default -> null;
         };

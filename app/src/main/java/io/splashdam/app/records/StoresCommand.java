@@ -52,22 +52,40 @@ public final class StoresCommand implements Callable<Integer> {
     @Option(names = "--application-id", required = true, paramLabel = "ID", description = "The id of the application.")
     private String applicationId = "";
 
-    @Option(names = "--embedded", paramLabel = "DIR", description = "The data directory of a broker that is not running.")
+    @Option(
+            names = "--embedded",
+            paramLabel = "DIR",
+            description = "The data directory of a broker that is not running.")
     private @Nullable Path embedded;
 
     @Option(names = "--history", description = "Print each change that the changelog still has, with time and offset.")
     private boolean printsHistory;
 
-    @Option(names = {"--partition", "-p"}, paramLabel = "NUMBER", description = "Print only this partition.")
+    @Option(
+            names = {"--partition", "-p"},
+            paramLabel = "NUMBER",
+            description = "Print only this partition.")
     private @Nullable Integer partition;
 
-    @Option(names = "--key-format", paramLabel = "NOTATION", converter = ByteFormat.Converter.class, description = "Format of keys: " + ByteFormat.NAMES + ".")
+    @Option(
+            names = "--key-format",
+            paramLabel = "NOTATION",
+            converter = ByteFormat.Converter.class,
+            description = "Format of keys: " + ByteFormat.NAMES + ".")
     private @Nullable ByteFormat keyFormat;
 
-    @Option(names = "--value-format", paramLabel = "NOTATION", converter = ByteFormat.Converter.class, description = "Format of values.")
+    @Option(
+            names = "--value-format",
+            paramLabel = "NOTATION",
+            converter = ByteFormat.Converter.class,
+            description = "Format of values.")
     private @Nullable ByteFormat valueFormat;
 
-    @Option(names = "--key-window", paramLabel = "WINDOW", converter = KeyWindow.Converter.class, description = KeyWindow.HELP + " For stores without a definition.")
+    @Option(
+            names = "--key-window",
+            paramLabel = "WINDOW",
+            converter = KeyWindow.Converter.class,
+            description = KeyWindow.HELP + " For stores without a definition.")
     private @Nullable KeyWindow keyWindow;
 
     @Mixin
@@ -89,7 +107,12 @@ public final class StoresCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (store == null && (printsHistory || partition != null || keyFormat != null || valueFormat != null || keyWindow != null)) {
+        if (store == null
+                && (printsHistory
+                        || partition != null
+                        || keyFormat != null
+                        || valueFormat != null
+                        || keyWindow != null)) {
             throw CommandFailure.usage("these options require a store", "name one, or remove them to list the stores");
         }
         if (embedded == null) {
@@ -127,15 +150,18 @@ public final class StoresCommand implements Callable<Integer> {
 
     private void list(Map<String, StoreDefinition> stores) {
         if (output.isJson()) {
-            terminal.out().println(Json.line(stores.entrySet().stream()
-                    .map(each -> new StoreLine(each.getKey(), each.getValue().fields()))
-                    .toList()));
+            terminal.out()
+                    .println(Json.line(stores.entrySet().stream()
+                            .map(each ->
+                                    new StoreLine(each.getKey(), each.getValue().fields()))
+                            .toList()));
             return;
         }
         var table = new Table("STORE", "KIND", "KEYS", "VALUES", "WINDOWS");
         stores.forEach((name, definition) -> table.row(
                 name,
-                cell(definition, StoreDefinition.KIND) + (definition.get(StoreDefinition.GIVEN_UP).isEmpty() ? "" : ", given up"),
+                cell(definition, StoreDefinition.KIND)
+                        + (definition.get(StoreDefinition.GIVEN_UP).isEmpty() ? "" : ", given up"),
                 cell(definition, StoreDefinition.KEYS),
                 cell(definition, StoreDefinition.VALUES),
                 cell(definition, StoreDefinition.WINDOWS)));
@@ -188,7 +214,17 @@ public final class StoresCommand implements Callable<Integer> {
             return new JsonFormat(keys, values);
         }
         String history = String.valueOf(printsHistory);
-        return new ConvertingFormat(keys, values, LineFormat.of(Map.of(
-                "print.key", "true", "print.timestamp", history, "print.partition", history, "print.offset", history)));
+        return new ConvertingFormat(
+                keys,
+                values,
+                LineFormat.of(Map.of(
+                        "print.key",
+                        "true",
+                        "print.timestamp",
+                        history,
+                        "print.partition",
+                        history,
+                        "print.offset",
+                        history)));
     }
 }

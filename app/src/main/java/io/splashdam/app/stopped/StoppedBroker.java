@@ -34,7 +34,8 @@ public final class StoppedBroker implements AutoCloseable {
             throw CommandFailure.notFound("--embedded " + data + " is not a data directory", "check the path");
         }
         if (Files.exists(data.resolve(ControlPlaneFactory.DIRECTORY))) {
-            throw CommandFailure.usage(data + " belongs to a node of a cluster", "start the cluster, and use --bootstrap");
+            throw CommandFailure.usage(
+                    data + " belongs to a node of a cluster", "start the cluster, and use --bootstrap");
         }
         Map<String, String> settings = new HashMap<>(given);
         // The program that owns the directory may keep records and offsets for longer than the defaults do.
@@ -52,7 +53,9 @@ public final class StoppedBroker implements AutoCloseable {
         try {
             Path credentials = data.resolve(SecurityDirectory.NAME).resolve("client.properties");
             ConnectOptions connect = ConnectOptions.to(splashdam.listen(0), Map.of());
-            return new StoppedBroker(splashdam, Files.exists(credentials) ? connect.withFile(credentials) : connect.withoutStoredSettings());
+            return new StoppedBroker(
+                    splashdam,
+                    Files.exists(credentials) ? connect.withFile(credentials) : connect.withoutStoredSettings());
         } catch (RuntimeException e) {
             splashdam.close();
             throw e;

@@ -141,7 +141,8 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
             ResultSetMetaData described = none.getMetaData();
             try (ResultSet keys = connection
                     .getMetaData()
-                    .getPrimaryKeys(described.getCatalogName(1), described.getSchemaName(1), described.getTableName(1))) {
+                    .getPrimaryKeys(
+                            described.getCatalogName(1), described.getSchemaName(1), described.getTableName(1))) {
                 while (keys.next()) {
                     names.add(keys.getString("COLUMN_NAME"));
                 }

@@ -45,7 +45,9 @@ record RowKeys(List<SinkColumn> columns, List<Integer> keys, boolean isTextExact
         StringBuilder key = new StringBuilder();
         for (int index : keys) {
             Object value = change.values()[index];
-            if (value == null || value == JsonRow.ABSENT || !isExact(columns.get(index).column(), value.toString())) {
+            if (value == null
+                    || value == JsonRow.ABSENT
+                    || !isExact(columns.get(index).column(), value.toString())) {
                 return null;
             }
             key.append(value).append('\0');

@@ -64,8 +64,7 @@ final class SinkStatements {
         int absent = 0;
         for (int i = 0; i < values.length; i++) {
             if (values[i] == JsonRow.ABSENT) {
-                if (isInsert
-                        && withoutDefault.contains(columns.get(i).column().name())) {
+                if (isInsert && withoutDefault.contains(columns.get(i).column().name())) {
                     values[i] = null;
                 } else {
                     absent++;
@@ -91,7 +90,8 @@ final class SinkStatements {
                 String name = columns.get(key).column().name();
                 // The database can provide the value of a primary key, for example from a sequence.
                 if (isKeyGiven || withoutDefault.contains(name)) {
-                    throw new BadRowException("the value has no field " + name + ", which belongs to the key of the row");
+                    throw new BadRowException(
+                            "the value has no field " + name + ", which belongs to the key of the row");
                 }
                 return true;
             }

@@ -85,7 +85,8 @@ final class CheckedFields extends DelegatingDeserializer {
     /** Must be called after Jackson has resolved the deserializer. Synchronized, because the description is lazy. */
     private Fields describe(DeserializationConfig config) {
         synchronized (bean) {
-            JsonIgnoreProperties.Value ignored = config.getDefaultPropertyIgnorals(bean.getBeanClass(), bean.getClassInfo());
+            JsonIgnoreProperties.Value ignored =
+                    config.getDefaultPropertyIgnorals(bean.getBeanClass(), bean.getClassInfo());
             Map<String, Integer> indexes = new HashMap<>();
             bean.findProperties().forEach(property -> indexes.put(property.getName(), IGNORED));
             bean.getIgnoredPropertyNames().forEach(name -> indexes.put(name, IGNORED));

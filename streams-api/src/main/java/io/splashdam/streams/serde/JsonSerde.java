@@ -1,15 +1,15 @@
 package io.splashdam.streams.serde;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.CodecSerde;
 import java.io.IOException;
@@ -74,8 +74,7 @@ public final class JsonSerde<T> implements CodecSerde<T> {
             byte[] bytes = writer.writeValueAsBytes(value);
             into.write(bytes, 0, bytes.length);
         } catch (JsonProcessingException e) {
-            throw new SerializationException(
-                    "A " + type.getName() + " cannot be written as JSON: " + reason(e), e);
+            throw new SerializationException("A " + type.getName() + " cannot be written as JSON: " + reason(e), e);
         }
     }
 

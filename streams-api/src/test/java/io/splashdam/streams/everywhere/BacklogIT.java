@@ -372,8 +372,8 @@ class BacklogIT {
         System.setErr(new PrintStream(logged, true, StandardCharsets.UTF_8));
 
         try (KafkaStreams app = start(Place.EMBEDDED)) {
-            await().untilAsserted(() ->
-                    assertThat(logged.toString(StandardCharsets.UTF_8)).contains(", per-second) has dropped records that arrived too late"));
+            await().untilAsserted(() -> assertThat(logged.toString(StandardCharsets.UTF_8))
+                    .contains(", per-second) has dropped records that arrived too late"));
             assertThat(app.failure()).isNull();
         } finally {
             System.setErr(err);

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 class JsonSerdeTest {
     record Sum(String place, long total) {}
 
-    record Renamed(@JsonAlias("place") String region, @JsonAlias("total") long amount) {}
+    record Renamed(
+            @JsonAlias("place") String region,
+            @JsonAlias("total") long amount) {}
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Tolerant(String place, long total) {}
@@ -94,7 +96,8 @@ class JsonSerdeTest {
 
     @Test
     void aFieldMayBeUnknownOrMissing() {
-        assertThat(read(Sum.class, "{'x':{'total':[1]},'place':'a','y':[{}],'total':2}")).isEqualTo(new Sum("a", 2));
+        assertThat(read(Sum.class, "{'x':{'total':[1]},'place':'a','y':[{}],'total':2}"))
+                .isEqualTo(new Sum("a", 2));
         assertThat(read(Sum.class, "{'total':2}").place()).isNull();
         assertThat(read(Tolerant.class, "{'x':1,'total':2}").place()).isNull();
     }
@@ -132,7 +135,8 @@ class JsonSerdeTest {
 
         assertThat(write(Tree.class, read(Tree.class, tree))).isEqualTo(tree);
         assertThat(read(Computed.class, "{'name':'a','valid':true}").name()).isEqualTo("a");
-        assertThat(read(Shape.class, "{'radius':1,'type':'circle','colour':'red'}")).isEqualTo(new Circle(1, "red"));
+        assertThat(read(Shape.class, "{'radius':1,'type':'circle','colour':'red'}"))
+                .isEqualTo(new Circle(1, "red"));
         assertThat(read(Bean.class, write(Bean.class, new Bean())).rare).isZero();
         assertThat(read(Flat.class, "{'name':'a','count':3}").bean.count).isEqualTo(3);
     }
@@ -144,7 +148,9 @@ class JsonSerdeTest {
     }
 
     private static <T> T read(Class<T> type, String json) {
-        return JsonSerde.of(type).deserializer().deserialize("t", json.replace('\'', '"').getBytes(UTF_8));
+        return JsonSerde.of(type)
+                .deserializer()
+                .deserialize("t", json.replace('\'', '"').getBytes(UTF_8));
     }
 
     private static <T> String write(Class<T> type, T value) {

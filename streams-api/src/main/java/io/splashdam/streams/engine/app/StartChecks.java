@@ -1,10 +1,7 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.dsl.GeneratedNames;
-import io.splashdam.streams.errors.TopologyException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
@@ -13,10 +10,13 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.errors.TopologyException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks the topics that an application requires, before anything is opened. */
 public final class StartChecks {

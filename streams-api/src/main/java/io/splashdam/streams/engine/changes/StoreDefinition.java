@@ -55,7 +55,6 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The method of the DSL and the input topics, which tell stores with generated names apart. */
     static final String METHOD = "method";
 
-
     /** The input topics, separated by commas. */
     public static final String INPUTS = "inputs";
 
@@ -98,13 +97,17 @@ public record StoreDefinition(Map<String, String> fields) {
 
     /** Returns a value that is equal for two stores that only their names and places distinguish. */
     List<String> signature() {
-        return Stream.of(KIND, WINDOWS, WINDOW_SIZE, GRACE, KEYS, VALUES, METHOD, INPUTS).map(this::get).toList();
+        return Stream.of(KIND, WINDOWS, WINDOW_SIZE, GRACE, KEYS, VALUES, METHOD, INPUTS)
+                .map(this::get)
+                .toList();
     }
 
     /** Returns true if the entries have the keys that {@code stored} has, and these stand for the same windows. */
     boolean hasStructureOf(StoreDefinition stored) {
         // Sessions and the records of a join are stored with their own times, whatever the windows are.
-        boolean isOfRecords = get(WINDOW_SIZE).isEmpty() || get(WINDOWS).isEmpty() || stored.get(WINDOWS).isEmpty();
+        boolean isOfRecords = get(WINDOW_SIZE).isEmpty()
+                || get(WINDOWS).isEmpty()
+                || stored.get(WINDOWS).isEmpty();
         return get(KIND).equals(stored.get(KIND))
                 && get(WINDOW_SIZE).equals(stored.get(WINDOW_SIZE))
                 && (isOfRecords || get(WINDOWS).equals(stored.get(WINDOWS)));
@@ -119,12 +122,15 @@ public record StoreDefinition(Map<String, String> fields) {
         List<String> compared = new ArrayList<>(List.of(KIND, KEYS, VALUES, CHANGELOG, SUB_TOPOLOGY));
         compared.add(get(WINDOWS).isEmpty() || stored.get(WINDOWS).isEmpty() ? WINDOW_SIZE : WINDOWS);
         // A longer grace period opens closed windows again, whose entries may have expired.
-        if (!get(GRACE).isEmpty() && stored.get(GRACE).matches("[0-9]+") && Long.parseLong(get(GRACE)) > Long.parseLong(stored.get(GRACE))) {
+        if (!get(GRACE).isEmpty()
+                && stored.get(GRACE).matches("[0-9]+")
+                && Long.parseLong(get(GRACE)) > Long.parseLong(stored.get(GRACE))) {
             compared.add(GRACE);
         }
         if (isGenerated) {
             compared.add(METHOD);
-            if (Collections.disjoint(List.of(get(INPUTS).split(",")), List.of(stored.get(INPUTS).split(",")))) {
+            if (Collections.disjoint(
+                    List.of(get(INPUTS).split(",")), List.of(stored.get(INPUTS).split(",")))) {
                 compared.add(INPUTS);
             }
         }

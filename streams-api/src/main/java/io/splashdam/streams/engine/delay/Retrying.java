@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.delay;
 
-import io.splashdam.streams.DroppedRecords.Cause;
-import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.delay.Attempts.Position;
 import io.splashdam.streams.engine.operator.DerivedRecordNumbers;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;

@@ -278,11 +278,13 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         String kept = named != null ? named.name() + "-store" : graph.storeName(null, "KTABLE-SUPPRESS-");
         WindowCut windows = origin.windows();
         if (limit == null && windows == null) {
-            throw new TopologyException("suppress(untilWindowCloses) needs a table of windows, but " + graph.builder().label(node)
+            throw new TopologyException("suppress(untilWindowCloses) needs a table of windows, but "
+                    + graph.builder().label(node)
                     + " is none; use untilTimeLimit, or suppress directly behind the windowed aggregation");
         }
         if (origin.isVersioned()) {
-            String reason = "suppress() is only supported for tables without versions, but " + graph.builder().label(node)
+            String reason = "suppress() is only supported for tables without versions, but "
+                    + graph.builder().label(node)
                     + " has them, or inherits them; leave suppress out, or the versioned store";
             if (store != null) {
                 throw new TopologyException(reason);
@@ -313,7 +315,8 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
                 false);
         TableRequirements demand = new TableRequirements();
         graph.add(new ProcessorNode(name, List.of(node), Suppress.of(held, plan), List.of(kept)));
-        return new DslTable<>(graph, name, keySerde, valueSerde, null, TableOrigin.suppressed(origin, held, kept, demand));
+        return new DslTable<>(
+                graph, name, keySerde, valueSerde, null, TableOrigin.suppressed(origin, held, kept, demand));
     }
 
     @Override

@@ -93,7 +93,11 @@ final class RepartitionMerger {
             if (graph.builder().hasRepartition(provisional.topic())) {
                 SinkNode sink = (SinkNode) nodes.node(provisional.sink());
                 String parent = nodes.upstream(provisional.filter()).get(0);
-                graph.builder().onBehalfOf(sink.name(), () -> graph.addRepartition(wanted, parent, sink.keySerde(), sink.valueSerde(), 0, null));
+                graph.builder()
+                        .onBehalfOf(
+                                sink.name(),
+                                () -> graph.addRepartition(
+                                        wanted, parent, sink.keySerde(), sink.valueSerde(), 0, null));
                 nodes.moveBehind(provisional.source(), wanted.names());
                 remove(nodes, provisional, wanted.source());
             }

@@ -3,12 +3,12 @@ package io.splashdam.streams.engine.operator;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.DropCounts;
-import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the records that arrived after their windows had closed. If the topology has a node for late records, they
@@ -95,21 +95,24 @@ public final class LateRecords {
         } else if (isMissed) {
             long closingMs = endMs + (streamTimeMs - closedUpToMs);
             TopicPartition ahead = read == null || isTaken ? null : partitionTimes.aheadAt(closingMs);
-            Cause cause = isTaken ? Cause.LATE_FOR_SOME_WINDOWS : ahead != null ? Cause.LATE_PARTITION_BEHIND : Cause.LATE;
+            Cause cause =
+                    isTaken ? Cause.LATE_FOR_SOME_WINDOWS : ahead != null ? Cause.LATE_PARTITION_BEHIND : Cause.LATE;
             drops.report(cause, origin, in.timestampMs(), () -> details(streamTimeMs, read, ahead));
         }
         isMissed = false;
     }
 
     private String details(long streamTimeMs, @Nullable TopicPartition read, @Nullable TopicPartition ahead) {
-        String window = startMs == endMs ? "" : ", window " + DropCounts.time(startMs) + " to " + DropCounts.time(endMs);
+        String window =
+                startMs == endMs ? "" : ", window " + DropCounts.time(startMs) + " to " + DropCounts.time(endMs);
         String time = (usesWatermarks ? ", watermark " : ", stream time ") + DropCounts.time(streamTimeMs);
         if (ahead != null) {
             return window + time + ", closed by partition " + ahead.partition() + " of " + ahead.topic();
         }
         // The partition from which the record came before the repartitioning is unknown.
         return read != null && read.topic().endsWith("-repartition")
-                ? window + time + ". A repartition topic mixes partitions of which one may be ahead; watermarks wait for"
+                ? window + time
+                        + ". A repartition topic mixes partitions of which one may be ahead; watermarks wait for"
                         + " all of them, and require exchange=local and Consumed.withWatermarks"
                 : window + time;
     }

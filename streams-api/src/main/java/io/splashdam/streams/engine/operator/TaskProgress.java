@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.operator;
 
-import java.util.function.UnaryOperator;
 import io.splashdam.streams.engine.time.CombinedWatermark;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.processor;
 
-import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.RawStore;
+import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -116,8 +116,8 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     public <K, V> void forward(Record<K, V> record, String childName) {
         int child = output.indexOf(childName);
         if (child < 0) {
-            throw new StreamsException("Processor " + context.label(context.name()) + " has no child " + childName + ", but "
-                    + output.children() + "; name the child with Named.as");
+            throw new StreamsException("Processor " + context.label(context.name()) + " has no child " + childName
+                    + ", but " + output.children() + "; name the child with Named.as");
         }
         output.forward(row(record), child);
     }

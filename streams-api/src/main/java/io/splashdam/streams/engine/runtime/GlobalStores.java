@@ -186,7 +186,7 @@ public final class GlobalStores implements AutoCloseable {
                     handlers,
                     metrics,
                     false,
- false,
+                    false,
                     new LocalPartitions(),
                     topic -> topic,
                     name -> name,

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.metrics.AppMetrics;
+import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.processor.TaskId;

@@ -5,7 +5,6 @@ import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -95,7 +95,7 @@ final class TaskWiring {
                 config.handlers(),
                 config.metrics(),
                 config.isCaching(),
- stores.isTemporary(),
+                stores.isTemporary(),
                 config.exchange() == Exchange.LOCAL ? localPartitions : null,
                 this::logTopic,
                 store -> topology.changelogTopic(config.applicationId(), store),

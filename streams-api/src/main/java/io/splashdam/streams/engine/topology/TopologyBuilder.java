@@ -87,8 +87,9 @@ public final class TopologyBuilder {
             reject("node " + topologyNode.name() + " has no parent; name the nodes that its records come from");
         }
         if (nodes.containsKey(topologyNode.name())) {
-            reject("two nodes are named " + topologyNode.name() + ", those of " + callSites.nodes().get(topologyNode.name())
-                    + " and " + callSite() + "; give one of them another name with Named.as");
+            reject("two nodes are named " + topologyNode.name() + ", those of "
+                    + callSites.nodes().get(topologyNode.name()) + " and " + callSite()
+                    + "; give one of them another name with Named.as");
             return this;
         }
         callSites.nodes().put(topologyNode.name(), callSite());
@@ -127,8 +128,8 @@ public final class TopologyBuilder {
                 checkPattern(other, source);
                 for (String topic : source.topics()) {
                     if (other.topics().contains(topic)) {
-                        reject("topic " + topic + " is read by " + label(other.name()) + " and by " + label(source.name())
-                                + "; call stream once and use its result twice");
+                        reject("topic " + topic + " is read by " + label(other.name()) + " and by "
+                                + label(source.name()) + "; call stream once and use its result twice");
                     }
                 }
             }
@@ -172,8 +173,9 @@ public final class TopologyBuilder {
         if (stores.putIfAbsent(store.name(), store) == null) {
             callSites.stores().put(store.name(), callSite());
         } else {
-            reject("two stores are named " + store.name() + ", those of " + callSites.stores().get(store.name())
-                    + " and " + callSite() + "; give one of them another name with Materialized.as");
+            reject("two stores are named " + store.name() + ", those of "
+                    + callSites.stores().get(store.name()) + " and " + callSite()
+                    + "; give one of them another name with Materialized.as");
         }
         StoreSpec expiry = store.expiry();
         return expiry == null ? this : addStore(expiry, new StoreSerdes(Serdes.ByteArray(), Serdes.ByteArray()));
@@ -268,7 +270,8 @@ public final class TopologyBuilder {
 
     /** Returns the graph of everything that has been added so far. */
     public TopologyGraph graph() {
-        return TopologyGraph.create(nodes, stores, storeSerdes, repartitions, joined, globalSources, connectors, callSites.copy());
+        return TopologyGraph.create(
+                nodes, stores, storeSerdes, repartitions, joined, globalSources, connectors, callSites.copy());
     }
 
     /** Returns a view through which the nodes that have been added can be changed. */

@@ -57,7 +57,7 @@ public record TopologyGraph(
             Map<String, Set<String>> joined,
             Set<String> globalSources,
             List<ConnectorRef> connectors,
-        CallSites callSites) {
+            CallSites callSites) {
         Map<Boolean, List<SubTopology>> cut = new SubTopologyPartitioner(nodes, stores)
                 .subTopologies().stream()
                         .collect(Collectors.partitioningBy(part ->
@@ -75,7 +75,8 @@ public record TopologyGraph(
     }
 
     TopologyGraph withoutConnectors() {
-        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, subTopologies, globals, List.of(), callSites);
+        return new TopologyGraph(
+                nodes, stores, storeSerdes, repartitions, joined, subTopologies, globals, List.of(), callSites);
     }
 
     /** Returns a copy in which {@code change} has replaced the sources that tasks read. */

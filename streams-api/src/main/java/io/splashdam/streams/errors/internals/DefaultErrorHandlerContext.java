@@ -41,7 +41,18 @@ public record DefaultErrorHandlerContext(
             long timestamp,
             byte @Nullable [] sourceRawKey,
             byte @Nullable [] sourceRawValue) {
-        this(taskContext, topic, partition, offset, headers, processorNodeId, taskId, timestamp, sourceRawKey, sourceRawValue, processorNodeId);
+        this(
+                taskContext,
+                topic,
+                partition,
+                offset,
+                headers,
+                processorNodeId,
+                taskId,
+                timestamp,
+                sourceRawKey,
+                sourceRawValue,
+                processorNodeId);
     }
 
     /** Returns the context of the task. It is present only for a deserialization exception handler. */

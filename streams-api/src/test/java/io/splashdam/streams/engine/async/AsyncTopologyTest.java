@@ -161,7 +161,8 @@ class AsyncTopologyTest {
             assertThatThrownBy(
                             () -> driver.createInputTopic("in", STRING, STRING).pipeInput("k", "bad"))
                     .isInstanceOf(ProcessingFailure.class)
-                    .hasMessageStartingWith("Topic in, partition 0, offset 1, operator mapAsync (AsyncTopologyTest.java:")
+                    .hasMessageStartingWith(
+                            "Topic in, partition 0, offset 1, operator mapAsync (AsyncTopologyTest.java:")
                     .hasMessageEndingWith("KSTREAM-MAPASYNC-0000000001): java.lang.IllegalStateException: HTTP 500")
                     .hasCauseInstanceOf(IllegalStateException.class);
         }

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
-import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
-import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;

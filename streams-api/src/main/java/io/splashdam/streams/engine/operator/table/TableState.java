@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.operator.table;
 
-import io.splashdam.streams.DroppedRecords.Cause;
-import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.VersionedStore;
+import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.RawSessionStore;
 import io.splashdam.state.SlotList;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.Operator;

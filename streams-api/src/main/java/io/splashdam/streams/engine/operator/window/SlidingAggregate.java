@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.SlotList;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.Operator;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.NextKeys;

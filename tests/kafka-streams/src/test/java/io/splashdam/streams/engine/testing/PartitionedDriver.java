@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.testing;
 
-
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
