@@ -23,14 +23,14 @@ public record StatePlan(String applicationId, List<StateChange> changes, List<St
     static StatePlan of(String applicationId, Comparison comparison, List<String> accepted) {
         List<StateChange> changes = comparison.changes();
         List<StateChange> conflicts = conflicts(changes, accepted);
-        return new StatePlan(applicationId, changes, conflicts, conflicts.isEmpty() ? List.of() : remedies(applicationId, comparison, accepted));
+        return new StatePlan(applicationId, changes, conflicts, conflicts.isEmpty() ? List.of() : remedies(comparison, accepted));
     }
 
     private static List<StateChange> conflicts(List<StateChange> changes, List<String> accepted) {
         return changes.stream().filter(change -> change.isConflict(accepted)).toList();
     }
 
-    private static List<String> remedies(String applicationId, Comparison comparison, List<String> accepted) {
+    private static List<String> remedies(Comparison comparison, List<String> accepted) {
         List<String> remedies = new ArrayList<>();
         StateNames proposed = Pairing.propose(comparison.declared(), comparison.stored(), comparison.names());
         if (!proposed.equals(comparison.names())) {
@@ -48,7 +48,7 @@ public record StatePlan(String applicationId, List<StateChange> changes, List<St
         if (!confirmations.isEmpty()) {
             remedies.add("To go on with " + (proposed.equals(comparison.names()) ? "this" : "the rest") + " as described, set " + ACCEPT + "=" + String.join(",", confirmations));
         }
-        remedies.add("To process the input again with empty state, use splashdam reset --application-id " + applicationId);
+        remedies.add("To process the input again with empty state, use splashdam reset.");
         return remedies;
     }
 

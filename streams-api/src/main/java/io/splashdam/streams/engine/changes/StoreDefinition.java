@@ -24,7 +24,7 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The size of the windows of a window store. */
     public static final String WINDOW_SIZE = "window.size.ms";
 
-    /** The {@linkplain Codecs#identity class} of the serde of the keys. */
+    /** The class of the serde of the keys. */
     public static final String KEYS = "keys";
 
     /** The class of the serde of the values. */

@@ -1,0 +1,44 @@
+package io.splashdam.broker.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.Metrics;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PagesTest {
+    private record Counts(String name, HttpUsers readers, Health health) implements ApplicationPages {
+        @Override
+        public boolean hasStore(String store) {
+            return true;
+        }
+
+        @Override
+        public Page page(List<String> path, Request request) {
+            return Page.of("text/plain", "12");
+        }
+
+        @Override
+        public void writeTo(MetricPage page) {}
+    }
+
+    @Test
+    void consoleWithoutLoginsShowsStoresOnlyOnItsMachine() throws UnknownHostException {
+        Site console = Site.ofBroker(HttpUsers.EVERYONE, new Metrics(1), () -> null);
+
+        assertThat(status(console, "127.0.0.1")).isEqualTo(Page.OK);
+        assertThat(status(console, "192.0.2.1")).isEqualTo(Page.FORBIDDEN);
+        assertThat(status(console.withoutComponents(), "192.0.2.1")).isEqualTo(Page.OK);
+    }
+
+    private static int status(Site site, String peer) throws UnknownHostException {
+        site.addApplication(new Counts("app", HttpUsers.EVERYONE, null));
+        Request request = new Request(URI.create("/stores/counts/a"), header -> null, InetAddress.getByName(peer), false);
+        return new Pages(site, null, null).at(request).status();
+    }
+}
