@@ -147,6 +147,7 @@
                 <additionalDependency><groupId>${project.groupId}</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></additionalDependency>
                 <additionalDependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></additionalDependency>
                 <additionalDependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></additionalDependency>
+                <additionalDependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>${jackson.annotations.version}</version></additionalDependency>
               </additionalDependencies>
               <!-- The originals have been checked. Some of their links lead to classes that are not in this jar. -->
               <doclint>none</doclint>
