@@ -41,11 +41,17 @@ public final class Flights {
     /** Returns the topology, which {@code splashdam run} loads by the name of this class. */
     public static Topology topology() {
         StreamsBuilder builder = new StreamsBuilder();
-        KTable<String, Airport> airports = builder.table("airports", Materialized.as("airports", KEYS, JsonSerde.of(Airport.class)));
+        KTable<String, Airport> airports =
+                builder.table("airports", Materialized.as("airports", KEYS, JsonSerde.of(Airport.class)));
         builder.stream("flights-raw", Consumed.with(KEYS, JsonSerde.of(Raw.class)))
                 .flatMapValues(Flights::clean)
                 .toTable(Materialized.as("valid-flights", KEYS, JsonSerde.of(Flight.class)))
-                .join(airports, Flight::origin, Flights::enrich, TableJoined.as("origins"), Materialized.as("rows", KEYS, JsonSerde.of(Row.class)))
+                .join(
+                        airports,
+                        Flight::origin,
+                        Flights::enrich,
+                        TableJoined.as("origins"),
+                        Materialized.as("rows", KEYS, JsonSerde.of(Row.class)))
                 .toStream()
                 .to("flights", Produced.with(KEYS, JsonSerde.of(Row.class)));
         return builder.build();

@@ -46,14 +46,17 @@ public final class NewsFeed implements Sample {
                         (post, event) -> !event.kind().equals("followed"))
                 .toTable(Materialized.as("posts", TEXT, EVENT))
                 .filter((post, event) -> !event.kind().equals("deleted"))
-                .groupBy(
-                        (post, event) -> KeyValue.pair(event.author(), Posts.of(post, event)),
-                        Grouped.with(TEXT, POSTS))
+                .groupBy((id, event) -> KeyValue.pair(event.author(), Posts.of(id, event)), Grouped.with(TEXT, POSTS))
                 .reduce(Posts::with, Posts::without, Materialized.as("posts-by-author"));
         events.filter((reader, event) -> event.kind().equals("followed"))
                 .selectKey((reader, event) -> reader + " follows " + event.author())
                 .toTable(Materialized.as("subscriptions", TEXT, EVENT))
-                .join(byAuthor, Event::author, (event, posts) -> posts, TableJoined.as("authors"), Materialized.as("subscribed-posts", TEXT, POSTS))
+                .join(
+                        byAuthor,
+                        Event::author,
+                        (event, posts) -> posts,
+                        TableJoined.as("authors"),
+                        Materialized.as("subscribed-posts", TEXT, POSTS))
                 .groupBy((follows, posts) -> KeyValue.pair(follows.split(" ")[0], posts), Grouped.with(TEXT, POSTS))
                 .reduce(Posts::with, Posts::without, Materialized.as("feeds"))
                 .toStream()

@@ -100,8 +100,8 @@ public class Materialized<K, V, S extends StateStore> {
     }
 
     /**
-     * Specifies the name and the serdes, without the type arguments that {@code as(name).withKeySerde(…)} requires. Kafka
-     * Streams does not have this method.
+     * Specifies the name and the serdes, without the type arguments that {@code as(name).withKeySerde(…)} requires.
+     * Kafka Streams does not have this method.
      *
      * @throws TopologyException if the name is not valid for a topic
      */

@@ -48,7 +48,11 @@ interface TableOrigin {
     }
 
     /** A table that holds the changes of another one back. */
-    static TableOrigin suppressed(TableOrigin above, Function<OperatorContext, AggregateStore> buffer, String store, TableRequirements demand) {
+    static TableOrigin suppressed(
+            TableOrigin above,
+            Function<OperatorContext, AggregateStore> buffer,
+            String store,
+            TableRequirements demand) {
         return new TableOrigin() {
             @Override
             public boolean sendOldValues(boolean isForced) {
@@ -227,7 +231,8 @@ interface TableOrigin {
     }
 
     /** A table of what two others have for the same keys. */
-    static TableOrigin joined(TableOrigin left, TableOrigin right, TableTableJoin.Join join, TableRequirements demand, boolean isStored) {
+    static TableOrigin joined(
+            TableOrigin left, TableOrigin right, TableTableJoin.Join join, TableRequirements demand, boolean isStored) {
         return new TableOrigin() {
             @Override
             public boolean sendOldValues(boolean isForced) {
@@ -244,7 +249,7 @@ interface TableOrigin {
             @Override
             public void sendEachChange() {
                 left.sendEachChange();
-right.sendEachChange();
+                right.sendEachChange();
             }
 
             @Override

@@ -8,7 +8,8 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 
 /** Recognizes the settings of an application that are for Kafka's clients, with or without a prefix. Thread-safe. */
 public final class ClientSettingNames {
-    private static final Pattern PREFIX = Pattern.compile("^((main\\.|restore\\.|global\\.)?consumer|producer|admin)\\.");
+    private static final Pattern PREFIX =
+            Pattern.compile("^((main\\.|restore\\.|global\\.)?consumer|producer|admin)\\.");
 
     /** The settings that {@link ClientSettings} replaces or removes. */
     private static final Set<String> FIXED = Set.of(
@@ -32,7 +33,8 @@ public final class ClientSettingNames {
         String plain = withoutPrefix(name);
         String prefix = name.substring(0, name.length() - plain.length());
         return ("admin.".startsWith(prefix) && AdminClientConfig.configNames().contains(plain))
-                || ("producer.".startsWith(prefix) && ProducerConfig.configNames().contains(plain))
+                || ("producer.".startsWith(prefix)
+                        && ProducerConfig.configNames().contains(plain))
                 || ((prefix.isEmpty() || prefix.endsWith("consumer."))
                         && ConsumerConfig.configNames().contains(plain));
     }

@@ -171,7 +171,8 @@ public final class AppSettings {
 
     /** Returns a defined setting of the type {@code LIST}. */
     public List<String> list(String key) {
-        return ((List<?>) Objects.requireNonNull(values.get(key), key)).stream().map(String::valueOf).toList();
+        return ((List<?>) Objects.requireNonNull(values.get(key), key))
+                .stream().map(String::valueOf).toList();
     }
 
     public String applicationId() {

@@ -78,18 +78,15 @@ final class FurtherSettings extends SettingTable {
                 .means("The permissions of the state directory are not changed.");
         define("buffered.records.per.partition", Type.INT, 1000)
                 .means("Input is buffered in batches, not in single records.");
-        define("log.summary.interval.ms", Type.LONG, 120000L)
-                .means("No summary is logged.");
-        define("poll.ms", Type.LONG, 100L)
-                .means("The threads choose how long they wait for input.");
+        define("log.summary.interval.ms", Type.LONG, 120000L).means("No summary is logged.");
+        define("poll.ms", Type.LONG, 100L).means("The threads choose how long they wait for input.");
         define("state.cleanup.delay.ms", Type.LONG, 600000L)
                 .means("Directories of tasks are not deleted after a delay.");
         define("state.cleanup.dir.max.age.ms", Type.LONG, -1L)
                 .means("Directories of tasks are not deleted by their age.");
         define("statestore.uncommitted.max.bytes", Type.LONG, 67108864L, atLeast(-1))
                 .means("Use `commit.max.bytes` and `statestore.cache.max.bytes`.");
-        define("task.timeout.ms", Type.LONG, 300000L, atLeast(0))
-                .means("Use `cluster.timeout.ms`.");
+        define("task.timeout.ms", Type.LONG, 300000L, atLeast(0)).means("Use `cluster.timeout.ms`.");
         define("upgrade.from", Type.STRING, null, UPGRADE_VERSIONS)
                 .means("There are no older formats to keep during an upgrade.");
     }

@@ -32,15 +32,13 @@ final class KafkaStreamsSettings extends SettingTable {
                 .means("The old name of `deserialization.exception.handler`.");
         define("default.dsl.store", Type.STRING, "rocksDB", ValidString.in("rocksDB", "in_memory"))
                 .means("Where the DSL keeps its stores, unless `dsl.store.suppliers.class` is set.");
-        define("default.key.serde", Type.CLASS, null)
-                .means("The serde of keys where the topology names none.");
+        define("default.key.serde", Type.CLASS, null).means("The serde of keys where the topology names none.");
         define("default.production.exception.handler", Type.CLASS, DefaultProductionExceptionHandler.class)
                 .means("The old name of `production.exception.handler`.");
         define("default.timestamp.extractor", Type.CLASS, FailOnInvalidTimestamp.class)
                 .means("Finds the time of a record if its source has no extractor. The default takes the timestamp"
                         + " from the topic.");
-        define("default.value.serde", Type.CLASS, null)
-                .means("The serde of values where the topology names none.");
+        define("default.value.serde", Type.CLASS, null).means("The serde of values where the topology names none.");
         define("deserialization.exception.handler", Type.CLASS, LogAndFailExceptionHandler.class)
                 .means("What happens to a record that cannot be read, or whose timestamp extractor throws: `fail`,"
                         + " `continue` or a class.");
@@ -73,7 +71,11 @@ final class KafkaStreamsSettings extends SettingTable {
                         + " commit. With 0 they emit every update. If embedded, each thread uses at most a quarter of"
                         + " the broker's `uncommitted.max.bytes`. Joins, sessions and sliding windows may use as much"
                         + " again, or a sixteenth of the heap, for an index.");
-        define("topology.optimization", Type.STRING, "none", (name, value) -> SettingRules.optimizations((String) value))
+        define(
+                        "topology.optimization",
+                        Type.STRING,
+                        "none",
+                        (name, value) -> SettingRules.optimizations((String) value))
                 .means("`none`, `all`, or a list of the optimizations that save internal topics. It must be passed"
                         + " to `StreamsBuilder.build(Properties)`.");
 
@@ -85,21 +87,33 @@ final class KafkaStreamsSettings extends SettingTable {
         define("commit.interval.ms", Type.LONG, Profile.ACTIVE.commitIntervalMs(), atLeast(0))
                 .means("The time between commits while there is more input. With exactly-once processing, readers"
                         + " see results only after their commit.");
-        define("default.interactive.query.isolation.level", Type.STRING, "READ_UNCOMMITTED", anyCase("READ_UNCOMMITTED", "READ_COMMITTED"))
+        define(
+                        "default.interactive.query.isolation.level",
+                        Type.STRING,
+                        "READ_UNCOMMITTED",
+                        anyCase("READ_UNCOMMITTED", "READ_COMMITTED"))
                 .means("Whether queries that choose no level see changes that have not been committed yet.");
         define("enable.transactional.statestores", Type.BOOLEAN, false)
                 .means("Allows queries with the level `READ_COMMITTED`.");
         define("num.stream.threads", Type.INT, 1)
                 .means("The threads that run tasks. Tasks that `exchange=local` connects commit on one thread, and"
                         + " the other threads run their stateless first part.");
-        define("processing.guarantee", Type.STRING, Profile.ACTIVE.guarantee(), ValidString.in("at_least_once", "exactly_once_v2"))
+        define(
+                        "processing.guarantee",
+                        Type.STRING,
+                        Profile.ACTIVE.guarantee(),
+                        ValidString.in("at_least_once", "exactly_once_v2"))
                 .means("With `exactly_once_v2`, outputs, state and offsets are committed together. With"
                         + " `at_least_once`, a crash can repeat records.");
         define("repartition.purge.interval.ms", Type.LONG, 30000L, atLeast(0))
                 .means("How often processed records are deleted from repartition topics, with `exchange=topic`.");
         define("rocksdb.config.setter", Type.CLASS, null)
                 .means("The `RocksDBConfigSetter` that changes the options of each store.");
-        define("state.dir", Type.STRING, Path.of(System.getProperty("java.io.tmpdir"), "splashdam-streams").toString())
+        define(
+                        "state.dir",
+                        Type.STRING,
+                        Path.of(System.getProperty("java.io.tmpdir"), "splashdam-streams")
+                                .toString())
                 .means("The directory of the stores. By default it is `streams` in the data directory of an embedded"
                         + " broker, and otherwise `splashdam-streams` in the temporary directory.");
         define("windowstore.changelog.additional.retention.ms", Type.LONG, 86400000L)
@@ -131,9 +145,17 @@ final class KafkaStreamsSettings extends SettingTable {
                 .means("The longest time between two checks whether copied tasks can move.");
         define("rack.aware.assignment.non_overlap_cost", Type.INT, null)
                 .means("The weight of moving a task, when tasks are placed by racks.");
-        define("rack.aware.assignment.strategy", Type.STRING, "none", ValidString.in("none", "min_traffic", "balance_subtopology"))
+        define(
+                        "rack.aware.assignment.strategy",
+                        Type.STRING,
+                        "none",
+                        ValidString.in("none", "min_traffic", "balance_subtopology"))
                 .means("Whether a `task.assignor.class` places tasks in the racks of their partitions.");
-        define("rack.aware.assignment.tags", Type.LIST, "", ConfigDef.ListSize.atMostOfSize(StreamsConfig.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE))
+        define(
+                        "rack.aware.assignment.tags",
+                        Type.LIST,
+                        "",
+                        ConfigDef.ListSize.atMostOfSize(StreamsConfig.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE))
                 .means("The names of the `client.tag.*` settings in which a standby should differ from its active"
                         + " task.");
         define("rack.aware.assignment.traffic_cost", Type.INT, null)

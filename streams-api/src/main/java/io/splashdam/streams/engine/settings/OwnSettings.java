@@ -2,8 +2,8 @@ package io.splashdam.streams.engine.settings;
 
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.state.rocksdb.RocksMemory;
+import io.splashdam.streams.engine.topology.Profile;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigDef.ValidString;
 
@@ -24,8 +24,9 @@ final class OwnSettings extends SettingTable {
                         + " allows one active instance. `topic` (the default on a cluster) uses repartition topics, and"
                         + " lets any number of instances share the tasks. It cannot be changed later.");
         define("state.changes", Type.STRING, Profile.isKafkaStreams() ? "warn" : "fail", ValidString.in("fail", "warn"))
-                .means("What happens if a [changed topology](changing-a-topology.md) would lose or mix state: `fail`"
-                        + " refuses the start, and `warn` logs the differences. The jar that replaces Kafka Streams warns.");
+                .means(
+                        "What happens if a [changed topology](changing-a-topology.md) would lose or mix state: `fail`"
+                                + " refuses the start, and `warn` logs the differences. The jar that replaces Kafka Streams warns.");
         define("state.changes.accept", Type.LIST, "")
                 .means("Confirms that stores start empty, are given up, or keep their data despite a change. A refused"
                         + " start prints the entries.");

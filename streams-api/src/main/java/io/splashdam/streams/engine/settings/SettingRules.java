@@ -49,7 +49,8 @@ public final class SettingRules {
     public static void warnOfUnusedByBuilder(
             StreamsConfig config, Set<String> optimizations, @Nullable AbstractConfig ofBuilder) {
         String key = StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG;
-        if (config.originals().containsKey(key) && !optimizations(config.getString(key)).equals(optimizations)) {
+        if (config.originals().containsKey(key)
+                && !optimizations(config.getString(key)).equals(optimizations)) {
             log.warn("{}: {}: no effect, unless it is passed to StreamsBuilder.build", config.applicationId(), key);
         }
         key = StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG;

@@ -40,9 +40,10 @@ abstract class SettingTable {
 
     final Unfinished define(String name, Type type, @Nullable Object defaultValue, @Nullable Validator validator) {
         return description -> {
-            ConfigDef one =
-                    new ConfigDef().define(name, type, defaultValue, validator, ConfigDef.Importance.MEDIUM, description);
-            definitions.put(name, new Definition(Objects.requireNonNull(one.configKeys().get(name)), scope));
+            ConfigDef one = new ConfigDef()
+                    .define(name, type, defaultValue, validator, ConfigDef.Importance.MEDIUM, description);
+            definitions.put(
+                    name, new Definition(Objects.requireNonNull(one.configKeys().get(name)), scope));
         };
     }
 

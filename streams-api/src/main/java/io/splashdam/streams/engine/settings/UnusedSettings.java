@@ -60,7 +60,7 @@ final class UnusedSettings {
         }
     }
 
-    /** Returns a message for each reason, with the names to which it applies. Values may be secret, and are left out. */
+    /** Returns a message for each reason, with the affected names. Values may be secret, and are left out. */
     List<String> warnings(Set<String> names) {
         Map<String, List<String>> byReason = new LinkedHashMap<>();
         for (String name : new TreeSet<>(names)) {
@@ -130,7 +130,8 @@ final class UnusedSettings {
         if (name.startsWith(CUSTOM_PREFIX) || name.startsWith("config.providers.")) {
             return Scope.TOPOLOGY;
         }
-        if (name.startsWith(StreamsConfig.TOPIC_PREFIX) || OF_SOURCES.matcher(name).matches()) {
+        if (name.startsWith(StreamsConfig.TOPIC_PREFIX)
+                || OF_SOURCES.matcher(name).matches()) {
             return Scope.APPLICATION;
         }
         if (name.startsWith(StreamsConfig.CLIENT_TAG_PREFIX)) {

@@ -115,7 +115,8 @@ class SettingsPageTest {
                 || key.name.equals("upgrade.from")) {
             return "";
         }
-        List<String> values = Stream.of(key.validator.toString().replaceAll(".*\\[|]", "").split(", "))
+        List<String> values = Stream.of(
+                        key.validator.toString().replaceAll(".*\\[|]", "").split(", "))
                 .filter(value -> !value.equals("null"))
                 .map(value -> "`" + value + "`")
                 .sorted()

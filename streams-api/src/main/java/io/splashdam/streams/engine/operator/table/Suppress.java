@@ -84,7 +84,8 @@ public final class Suppress implements Operator {
 
             @Override
             public Lookup open(OperatorContext context) {
-                return new SuppressedLookup(SuppressionBuffer.of(context, store.apply(context)), upstream.open(context));
+                return new SuppressedLookup(
+                        SuppressionBuffer.of(context, store.apply(context)), upstream.open(context));
             }
         };
     }
