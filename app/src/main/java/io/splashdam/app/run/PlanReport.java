@@ -1,5 +1,7 @@
 package io.splashdam.app.run;
 
+import java.util.stream.IntStream;
+import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Table;
@@ -15,7 +17,7 @@ record PlanReport(PrintStream out, boolean isJson) {
     private record Row(String application, String name, String state, String outcome, boolean conflict, String problem) {}
 
     /** @throws CommandFailure if there is a conflict */
-    void print(List<StatePlan> plans) {
+    void print(PipelineParts parts, List<StatePlan> plans) {
         List<Row> rows = plans.stream().flatMap(plan -> plan.changes().stream().map(change -> row(plan, change))).toList();
         if (isJson) {
             out.println(Json.line(rows));
@@ -26,7 +28,15 @@ record PlanReport(PrintStream out, boolean isJson) {
             rows.forEach(row -> table.row(row.application(), row.state(), row.outcome(), row.conflict() ? "yes" : row.problem().isEmpty() ? "" : "accepted"));
             table.print(out);
         }
-        String conflicts = plans.stream().filter(plan -> !plan.conflicts().isEmpty()).map(StatePlan::explanation).collect(Collectors.joining("\n"));
+        throwConflicts(parts, plans);
+    }
+
+    /** Explains the conflicts of all applications, if there are any, with the keys that the pipeline's file needs. */
+    static void throwConflicts(PipelineParts parts, List<StatePlan> plans) {
+        String conflicts = IntStream.range(0, plans.size())
+                .filter(index -> !plans.get(index).conflicts().isEmpty())
+                .mapToObj(index -> plans.get(index).explanation(plans.size() == 1 ? "" : "app." + parts.applications().get(index).name() + "."))
+                .collect(Collectors.joining("\n"));
         if (!conflicts.isEmpty()) {
             throw CommandFailure.conflicts(conflicts);
         }

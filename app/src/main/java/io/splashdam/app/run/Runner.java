@@ -91,10 +91,7 @@ final class Runner {
         } catch (io.splashdam.broker.config.ConfigException e) {
             throw new CommandFailure(ExitCode.USAGE, "the embedded broker: " + e.getMessage(), "");
         } catch (StartFailure | LogAccessFailure | TopologyException | LocalException e) {
-            String message = String.valueOf(e.getMessage());
-            throw e instanceof StartFailure start && start.kind() == StartFailure.Kind.CHANGED_STATE
-                    ? CommandFailure.conflicts(message)
-                    : new CommandFailure(codeOf(e), message, "");
+            throw new CommandFailure(codeOf(e), String.valueOf(e.getMessage()), "");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.FAILED, "interrupted", "");
@@ -164,7 +161,7 @@ final class Runner {
         Pipeline pipeline = new Pipeline(parts, logClient, definition.clientSettings());
         if (planReport != null) {
             try (pipeline) {
-                planReport.print(pipeline.plans());
+                planReport.print(parts, pipeline.plans());
             }
             return;
         }
@@ -172,7 +169,7 @@ final class Runner {
         String http = definition.settings().http();
         try (pipeline;
                 @Nullable StateServer server = http == null ? null : serve(pipeline, logClient, http)) {
-            pipeline.startHeld();
+            start(pipeline, parts);
             if (awaitOpen(pipeline)) {
                 pipeline.release();
                 print("running application.id=" + parts.id() + " " + where + (server == null ? "" : " http=" + server)
@@ -208,6 +205,17 @@ final class Runner {
         }
         pipeline.connectors().showOn(server.site());
         return server;
+    }
+
+    private static void start(Pipeline pipeline, PipelineParts parts) {
+        try {
+            pipeline.startHeld();
+        } catch (StartFailure e) {
+            if (e.kind() == StartFailure.Kind.CHANGED_STATE) {
+                PlanReport.throwConflicts(parts, pipeline.plans());
+            }
+            throw e;
+        }
     }
 
     /** Waits without a limit, because a restore can take long. The log shows its progress. */

@@ -58,6 +58,29 @@ class PipelineFileIT {
         assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(TestPipelines.sumsOfHours(90));
     }
 
+    private CommandRun plan(String lines, String format) throws IOException {
+        String file = TestPipelines.file(temp, lines.split(" "));
+        return CommandRun.of("run", file, "--embedded", temp.resolve("data").toString(), "--plan", "-o", format);
+    }
+
+    @Test
+    void planShowsWhatBecomesOfTheState() throws IOException {
+        TestPipelines.appendMinutes(temp, 0, 2);
+        String original = "a>minutes:raw:result";
+        assertThat(plan(original, "table").out()).containsPattern("sums-a +store .* new ");
+        assertThat(temp.resolve("data")).doesNotExist();
+        succeed(original);
+
+        CommandRun changed = plan("a>hours:raw:result", "json");
+        CommandRun unchanged = plan(original, "table");
+
+        assertThat(changed.exitCode()).isEqualTo(5);
+        assertThat(changed.out()).contains("\"conflict\":true");
+        assertThat(changed.err()).contains("does not match its state:\n  store ");
+        assertThat(unchanged.exitCode()).isZero();
+        assertThat(unchanged.out()).contains(" kept ");
+    }
+
     @Test
     void nothingIsLeftInACycle() throws IOException {
         TestPipelines.append(temp, List.of(TestPipelines.json("k", 0, 25)));

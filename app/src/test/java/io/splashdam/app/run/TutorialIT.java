@@ -72,8 +72,8 @@ class TutorialIT {
 
         tutorial.applyDiff(0);
         writeReportsUpTo(reports.size());
-        String fix = find("(state\\.changes\\.accept=\\w+)", tutorial.run(RUN, 5));
-        tutorial.run(TO_THE_END + " --set app.sums." + fix, 0);
+        String fix = find("(app\\.sums\\.state\\.changes\\.accept=\\w+)", tutorial.run(RUN, 5));
+        tutorial.run(TO_THE_END + " --set " + fix, 0);
         expectSums(Duration.ofHours(24));
 
         tutorial.applyDiff(1);

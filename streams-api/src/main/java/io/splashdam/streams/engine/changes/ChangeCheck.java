@@ -75,7 +75,7 @@ public final class ChangeCheck {
      */
     public void verify() {
         if (!plan.conflicts().isEmpty() && settings.text("state.changes").equals("fail")) {
-            throw new StartFailure(StartFailure.Kind.CHANGED_STATE, plan.explanation());
+            throw new StartFailure(StartFailure.Kind.CHANGED_STATE, plan.explanation(""));
         }
         for (String entry : settings.list(StatePlan.ACCEPT)) {
             String name = entry.replaceFirst("@.*", "");
@@ -89,7 +89,7 @@ public final class ChangeCheck {
     /** Logs the changes and records the definitions. Called after all checks, and before the first record. */
     public void record(long nowMs) {
         if (!plan.conflicts().isEmpty()) {
-            log.warn("{}\nIt starts anyway, because state.changes is warn.", plan.explanation());
+            log.warn("{}\nIt starts anyway, because state.changes is warn.", plan.explanation(""));
         }
         warnOfTwins();
         Map<String, StoreDefinition> changed = new LinkedHashMap<>();

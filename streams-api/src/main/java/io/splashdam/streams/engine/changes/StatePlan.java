@@ -70,10 +70,14 @@ public record StatePlan(String applicationId, List<StateChange> changes, List<St
                 .collect(Collectors.joining());
     }
 
-    /** Returns the conflicts and their remedies, in several lines. */
-    public String explanation() {
+    /**
+     * Returns the conflicts and their remedies, in several lines.
+     *
+     * @param prefix what the user has to write before the name of a setting
+     */
+    public String explanation(String prefix) {
         return "The topology of application " + applicationId + " does not match its state:\n"
                 + conflicts.stream().map(change -> "  " + change.label() + " " + change.problem() + "\n").collect(Collectors.joining())
-                + String.join("\n", remedies);
+                + String.join("\n", remedies).replace(" state.names", " " + prefix + "state.names").replace(" " + ACCEPT, " " + prefix + ACCEPT);
     }
 }
