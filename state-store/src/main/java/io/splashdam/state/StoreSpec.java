@@ -49,7 +49,8 @@ public record StoreSpec(
     public StoreSpec withHeaders() {
         return shape.kind() == StoreShape.Kind.VERSIONED
                 ? this
-                : new StoreSpec(name, layout.withHeaders(), isLogged, shape, changelogConfig, type, sourceTopic, storedName);
+                : new StoreSpec(
+                        name, layout.withHeaders(), isLogged, shape, changelogConfig, type, sourceTopic, storedName);
     }
 
     /** Returns true if the value of a stored key has headers. The times that are stored beside the entries have none. */
@@ -92,7 +93,8 @@ public record StoreSpec(
 
     /** Returns a copy with or without a changelog. */
     public StoreSpec withLogging(boolean isToBeLogged) {
-        return new StoreSpec(name, layout, isToBeLogged, shape, isToBeLogged ? changelogConfig : Map.of(), type, null, storedName);
+        return new StoreSpec(
+                name, layout, isToBeLogged, shape, isToBeLogged ? changelogConfig : Map.of(), type, null, storedName);
     }
 
     /** Validates the specification and copies the settings of the changelog. */
@@ -120,7 +122,9 @@ public record StoreSpec(
      */
     public @Nullable StoreSpec expiry() {
         return shape.isExpiring()
-                ? new StoreSpec(name + "-expiry", ValueLayout.PLAIN, isLogged).withType(new StoreType.Companion(name)).withStoredName(storedName + "-expiry")
+                ? new StoreSpec(name + "-expiry", ValueLayout.PLAIN, isLogged)
+                        .withType(new StoreType.Companion(name))
+                        .withStoredName(storedName + "-expiry")
                 : null;
     }
 }

@@ -95,9 +95,14 @@ class ChangedTopologyIT {
             for (String what : List.of("count", "sum", "max")) {
                 Materialized<String, Long, ?> store = names.isEmpty()
                         ? Materialized.with(null, Serdes.Long())
-                        : Materialized.<String, Long, StateStore>as(names.get(List.of("count", "sum", "max").indexOf(what)))
+                        : Materialized.<String, Long, StateStore>as(
+                                        names.get(List.of("count", "sum", "max").indexOf(what)))
                                 .withValueSerde(Serdes.Long());
-                grouped.aggregate(() -> 0L, (key, value, before) -> what.equals("count") ? before + 1 : what.equals("sum") ? before + 2 : 2L, store)
+                grouped.aggregate(
+                                () -> 0L,
+                                (key, value, before) ->
+                                        what.equals("count") ? before + 1 : what.equals("sum") ? before + 2 : 2L,
+                                store)
                         .toStream()
                         .foreach((key, value) -> results.put(what, value));
             }
@@ -115,9 +120,19 @@ class ChangedTopologyIT {
 
         assertThat(rig.client.cluster().topics()).hasSameSizeAs(topics);
         assertThat(refusal).contains("aggregate (ChangedTopologyIT.java:").doesNotContain("state.changes.accept");
-        run(1, statistics(filters, List.of()), "default.dsl.store", stores, "state.names", proposed("state.names", refusal));
+        run(
+                1,
+                statistics(filters, List.of()),
+                "default.dsl.store",
+                stores,
+                "state.names",
+                proposed("state.names", refusal));
         assertThat(results).isEqualTo(Map.of("count", 101L, "sum", 202L, "max", 2L));
-        List<String> names = Pattern.compile("Materialized.as\\(\"(.*)\"").matcher(refusal).results().map(each -> each.group(1)).toList();
+        List<String> names = Pattern.compile("Materialized.as\\(\"(.*)\"")
+                .matcher(refusal)
+                .results()
+                .map(each -> each.group(1))
+                .toList();
         run(1, statistics(filters, names), "default.dsl.store", stores);
         assertThat(results).isEqualTo(Map.of("count", 102L, "sum", 204L, "max", 2L));
     }
@@ -155,14 +170,19 @@ class ChangedTopologyIT {
             stream.filter((key, value) -> false).groupByKey().count();
         });
 
-        assertThat(refusal(builder -> filtered(builder, 0).groupByKey().count())).contains("or has become " + FIRST);
+        assertThat(refusal(builder -> filtered(builder, 0).groupByKey().count()))
+                .contains("or has become " + FIRST);
     }
 
     @Test
     void exchangedStoresOfDifferentTopicsAreRefused() throws Exception {
-        run(3, builder -> List.of("in", "out").forEach(topic -> builder.stream(topic).groupByKey().count()));
+        run(
+                3,
+                builder -> List.of("in", "out")
+                        .forEach(topic -> builder.stream(topic).groupByKey().count()));
 
-        assertThat(refusal(builder -> List.of("out", "in").forEach(topic -> builder.stream(topic).groupByKey().count())))
+        assertThat(refusal(builder -> List.of("out", "in")
+                        .forEach(topic -> builder.stream(topic).groupByKey().count())))
                 .contains("changed its inputs from in to out", "state.names=");
     }
 
@@ -182,7 +202,8 @@ class ChangedTopologyIT {
         assertThat(refusal(windows(48, 0, "daily")))
                 .contains("changed its windows from 86400000 ms to 172800000 ms", "a new name", "splashdam reset")
                 .doesNotContain("state.changes.accept");
-        assertThat(proposed("state.changes.accept", refusal(windows(48, 0, "two-days")))).isEqualTo("two-days");
+        assertThat(proposed("state.changes.accept", refusal(windows(48, 0, "two-days"))))
+                .isEqualTo("two-days");
         run(1, windows(48, 0, "two-days"), "state.changes.accept", "two-days");
         run(1, windows(48, 0, "two-days"));
 
@@ -200,7 +221,8 @@ class ChangedTopologyIT {
         run(1, windows(24, 1, "daily"), "state.changes.accept", accept);
 
         assertThat(results).containsEntry("count", 6L);
-        assertThat(refusal(windows(24, 2, "daily"), "state.changes.accept", accept)).contains("grace.ms");
+        assertThat(refusal(windows(24, 2, "daily"), "state.changes.accept", accept))
+                .contains("grace.ms");
         assertThatThrownBy(() -> rig.start(mode, windows(24, 1, "daily"), "state.changes.accept", "dayly"))
                 .hasMessageContaining("state.changes.accept names dayly");
     }
@@ -225,7 +247,9 @@ class ChangedTopologyIT {
 
         assertThat(refusal(counting)).contains("store counts of count (", "would start empty");
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
-            admin.alterConsumerGroupOffsets("app", Map.of(new TopicPartition("in", 0), new OffsetAndMetadata(1))).all().get();
+            admin.alterConsumerGroupOffsets("app", Map.of(new TopicPartition("in", 0), new OffsetAndMetadata(1)))
+                    .all()
+                    .get();
         }
         run(0, counting, "state.changes.accept", "copies");
 
@@ -234,7 +258,9 @@ class ChangedTopologyIT {
 
     @Test
     void topicsOfAnotherApplicationAreNotClaimed() throws Exception {
-        Consumer<StreamsBuilder> unnamed = builder -> builder.table("in", Materialized.with(null, null)).groupBy(KeyValue::pair).count();
+        Consumer<StreamsBuilder> unnamed = builder -> builder.table("in", Materialized.with(null, null))
+                .groupBy(KeyValue::pair)
+                .count();
         run(1, unnamed, "application.id", "app-b", "exchange", "topic");
 
         run(1, builder -> builder.stream("in").foreach((key, value) -> results.put("seen", value)));
@@ -266,32 +292,49 @@ class ChangedTopologyIT {
     void unreadRecordsOfARepartitionTopicAreNotLeftBehind() throws Exception {
         run(1, builder -> filtered(builder, 0).repartition().to("out"), "exchange", "topic");
         rig.lines.writeByKey("app-KSTREAM-REPARTITION-0000000001-repartition", "k", "unread");
-        Consumer<StreamsBuilder> changed = builder -> filtered(builder, 1).repartition().to("out");
+        Consumer<StreamsBuilder> changed =
+                builder -> filtered(builder, 1).repartition().to("out");
 
-        run(0, changed, "exchange", "topic", "state.names", proposed("state.names", refusal(changed, "exchange", "topic")));
+        run(
+                0,
+                changed,
+                "exchange",
+                "topic",
+                "state.names",
+                proposed("state.names", refusal(changed, "exchange", "topic")));
 
         assertThat(rig.lines.values("out")).containsExactly("2", "unread");
     }
 
     @Test
     void heldRecordsAreNotLeftBehind() throws Exception {
-        run(1, builder -> filtered(builder, 0)
-                .groupByKey()
-                .count(Materialized.as("counts"))
-                .suppress(Suppressed.<String>untilTimeLimit(Duration.ofDays(1), Suppressed.BufferConfig.unbounded()).withName("held")));
+        run(
+                1,
+                builder -> filtered(builder, 0)
+                        .groupByKey()
+                        .count(Materialized.as("counts"))
+                        .suppress(Suppressed.<String>untilTimeLimit(
+                                        Duration.ofDays(1), Suppressed.BufferConfig.unbounded())
+                                .withName("held")));
 
-        assertThat(refusal(builder -> count(filtered(builder, 0), "count", "counts"))).contains("store held-store", "never forwarded");
+        assertThat(refusal(builder -> count(filtered(builder, 0), "count", "counts")))
+                .contains("store held-store", "never forwarded");
     }
 
     @Test
     void watermarksCanBeAdded() throws Exception {
         run(3, builder -> builder.stream("in").groupByKey().count());
 
-        run(1, builder -> builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()).withWatermarks(Watermarks.outOfOrderness(Duration.ZERO)))
-                .groupByKey()
-                .count()
-                .toStream()
-                .foreach((key, count) -> results.put("count", count)));
+        run(
+                1,
+                builder -> builder.stream(
+                                "in",
+                                Consumed.with(Serdes.String(), Serdes.String())
+                                        .withWatermarks(Watermarks.outOfOrderness(Duration.ZERO)))
+                        .groupByKey()
+                        .count()
+                        .toStream()
+                        .foreach((key, count) -> results.put("count", count)));
 
         assertThat(results).containsEntry("count", 4L);
     }
@@ -325,7 +368,10 @@ class ChangedTopologyIT {
     private static <T> Consumer<StreamsBuilder> totals(Serde<T> serde, T value) {
         return builder -> filtered(builder, 0)
                 .groupByKey()
-                .aggregate(() -> value, (key, added, before) -> value, Materialized.<String, T, StateStore>as("totals").withValueSerde(serde));
+                .aggregate(
+                        () -> value,
+                        (key, added, before) -> value,
+                        Materialized.<String, T, StateStore>as("totals").withValueSerde(serde));
     }
 
     @Test
@@ -335,15 +381,25 @@ class ChangedTopologyIT {
         String accept = proposed("state.changes.accept", refusal(changed));
         rig.lines.writeByKey("in", "k", "2");
 
-        KafkaStreams app = rig.start(mode, changed, "state.changes.accept", accept,
-                "processing.exception.handler", "continue", "deserialization.exception.handler", "continue");
+        KafkaStreams app = rig.start(
+                mode,
+                changed,
+                "state.changes.accept",
+                accept,
+                "processing.exception.handler",
+                "continue",
+                "deserialization.exception.handler",
+                "continue");
 
-        assertThat(Rig.failureOf(app)).hasMessageStartingWith("The store totals of aggregate (ChangedTopologyIT.java:").hasMessageNotContaining("Topic in");
+        assertThat(Rig.failureOf(app))
+                .hasMessageStartingWith("The store totals of aggregate (ChangedTopologyIT.java:")
+                .hasMessageNotContaining("Topic in");
     }
 
     @Test
     void generatedNamesCanBeForbiddenInTheSettingsOfTheApplication() {
-        assertThatThrownBy(() -> rig.start(mode, statistics(0, List.of()), "ensure.explicit.internal.resource.naming", true))
+        assertThatThrownBy(() ->
+                        rig.start(mode, statistics(0, List.of()), "ensure.explicit.internal.resource.naming", true))
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining(FIRST);
     }

@@ -20,9 +20,14 @@ class JoinedOldValuesIT {
         Map<String, String> filtered = new ConcurrentHashMap<>();
         Map<String, Long> counts = new ConcurrentHashMap<>();
         Consumer<StreamsBuilder> topology = builder -> {
-            KTable<String, String> joined = builder.<String, String>table("in").join(builder.<String, String>table("out"), String::concat);
-            joined.filter((key, value) -> value.equals("00")).toStream().foreach((key, value) -> filtered.compute(key, (same, old) -> value));
-            joined.groupBy((key, value) -> KeyValue.pair(value, value)).count().toStream()
+            KTable<String, String> joined =
+                    builder.<String, String>table("in").join(builder.<String, String>table("out"), String::concat);
+            joined.filter((key, value) -> value.equals("00"))
+                    .toStream()
+                    .foreach((key, value) -> filtered.compute(key, (same, old) -> value));
+            joined.groupBy((key, value) -> KeyValue.pair(value, value))
+                    .count()
+                    .toStream()
                     .foreach((key, count) -> counts.compute(key, (same, old) -> count == 0 ? null : count));
         };
         Map<String, String> rows = new HashMap<>();
@@ -41,7 +46,8 @@ class JoinedOldValuesIT {
             }
         }
 
-        assertThat(counts).isEqualTo(rows.values().stream().collect(Collectors.groupingBy(row -> row, Collectors.counting())));
+        assertThat(counts)
+                .isEqualTo(rows.values().stream().collect(Collectors.groupingBy(row -> row, Collectors.counting())));
         rows.values().removeIf(row -> !row.equals("00"));
         assertThat(filtered).isEqualTo(rows);
     }

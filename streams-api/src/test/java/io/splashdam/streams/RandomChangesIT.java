@@ -42,7 +42,8 @@ class RandomChangesIT {
     private static final List<Serde<Long>> SERDES = List.of(
             Serdes.Long(),
             JsonSerde.of(Long.class),
-            SimpleSerde.of(value -> BigInteger.valueOf(value).toByteArray(), bytes -> new BigInteger(bytes).longValue()));
+            SimpleSerde.of(
+                    value -> BigInteger.valueOf(value).toByteArray(), bytes -> new BigInteger(bytes).longValue()));
 
     private final Map<String, Integer> outcomes = new TreeMap<>();
 
@@ -52,13 +53,25 @@ class RandomChangesIT {
     /** Describes an aggregation. Its number is also the factor of its sum, so that mixed stores show. */
     private record Sum(int number, boolean isNamed, int kind, int sizeMs, int graceMs, int serde) {
         static Sum random(int number, Random random) {
-            return new Sum(number, random.nextBoolean(), random.nextInt(KINDS), 10 + 10 * random.nextInt(3), 5 * random.nextInt(2), random.nextInt(SERDES.size()));
+            return new Sum(
+                    number,
+                    random.nextBoolean(),
+                    random.nextInt(KINDS),
+                    10 + 10 * random.nextInt(3),
+                    5 * random.nextInt(2),
+                    random.nextInt(SERDES.size()));
         }
 
         Sum changed(Random random) {
             Sum other = random(number, random);
             int what = random.nextInt(4);
-            return new Sum(number, isNamed, what == 0 ? other.kind : kind, what == 1 ? other.sizeMs : sizeMs, what == 2 ? other.graceMs : graceMs, what == 3 ? other.serde : serde);
+            return new Sum(
+                    number,
+                    isNamed,
+                    what == 0 ? other.kind : kind,
+                    what == 1 ? other.sizeMs : sizeMs,
+                    what == 2 ? other.graceMs : graceMs,
+                    what == 3 ? other.serde : serde);
         }
 
         List<Integer> definition() {
@@ -71,16 +84,23 @@ class RandomChangesIT {
             Duration grace = Duration.ofMillis(graceMs);
             return switch (kind) {
                 case 0 -> grouped.aggregate(() -> 0L, add, store());
-                case 1 -> grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace)).aggregate(() -> 0L, add, store());
-                case 2 -> grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace).advanceBy(Duration.ofMillis(5))).aggregate(() -> 0L, add, store());
-                case 3 -> grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(size, grace)).aggregate(() -> 0L, add, store());
-                default -> grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(size.dividedBy(3), grace))
-                        .aggregate(() -> 0L, add, (key, one, other) -> one + other, store());
+                case 1 ->
+                    grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace)).aggregate(() -> 0L, add, store());
+                case 2 ->
+                    grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace).advanceBy(Duration.ofMillis(5)))
+                            .aggregate(() -> 0L, add, store());
+                case 3 ->
+                    grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(size, grace))
+                            .aggregate(() -> 0L, add, store());
+                default ->
+                    grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(size.dividedBy(3), grace))
+                            .aggregate(() -> 0L, add, (key, one, other) -> one + other, store());
             };
         }
 
         private <S extends StateStore> Materialized<String, Long, S> store() {
-            Materialized<String, Long, S> store = isNamed ? Materialized.as("sum-" + number) : Materialized.with(null, null);
+            Materialized<String, Long, S> store =
+                    isNamed ? Materialized.as("sum-" + number) : Materialized.with(null, null);
             return store.withValueSerde(SERDES.get(serde));
         }
     }
@@ -102,8 +122,10 @@ class RandomChangesIT {
             try {
                 outcomes.merge(outcome(seed), 1, Integer::sum);
             } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("Seed " + seed + " fails; repeat it with mvn -Dfast -pl streams-api -am verify"
-                        + " -Dtest=RandomChangesIT -Drandom.first=" + seed, e);
+                throw new AssertionError(
+                        "Seed " + seed + " fails; repeat it with mvn -Dfast -pl streams-api -am verify"
+                                + " -Dtest=RandomChangesIT -Drandom.first=" + seed,
+                        e);
             }
         }
         System.out.println(outcomes);
@@ -140,7 +162,8 @@ class RandomChangesIT {
                 if (!after.containsAll(before)) {
                     return "refused";
                 }
-                Matcher proposal = Pattern.compile("and set state\\.names=(\\S+)").matcher(e.getMessage());
+                Matcher proposal =
+                        Pattern.compile("and set state\\.names=(\\S+)").matcher(e.getMessage());
                 assertThat(proposal.find()).as(e.getMessage()).isTrue();
                 run(rig, after, results, proposal.group(1));
                 outcome = "renamed";
@@ -163,12 +186,18 @@ class RandomChangesIT {
         }
     }
 
-    private static void run(Rig rig, List<Sum> sums, Map<String, Long> results, String names) throws InterruptedException {
-        try (KafkaStreams app = rig.start(Rig.Mode.EMBEDDED, builder -> {
-            KStream<String, String> stream = builder.stream("in");
-            sums.forEach(sum -> sum.addTo(stream.groupByKey()).toStream()
-                    .foreach((key, value) -> results.compute(sum.number() + " " + key, (name, old) -> value)));
-        }, "state.names", names)) {
+    private static void run(Rig rig, List<Sum> sums, Map<String, Long> results, String names)
+            throws InterruptedException {
+        try (KafkaStreams app = rig.start(
+                Rig.Mode.EMBEDDED,
+                builder -> {
+                    KStream<String, String> stream = builder.stream("in");
+                    sums.forEach(sum -> sum.addTo(stream.groupByKey())
+                            .toStream()
+                            .foreach((key, value) -> results.compute(sum.number() + " " + key, (name, old) -> value)));
+                },
+                "state.names",
+                names)) {
             Rig.catchUp(app);
         }
     }

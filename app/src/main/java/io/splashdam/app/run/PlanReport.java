@@ -1,6 +1,5 @@
 package io.splashdam.app.run;
 
-import java.util.stream.IntStream;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.Json;
@@ -11,21 +10,29 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Prints the result of {@code run --plan}. */
 record PlanReport(PrintStream out, boolean isJson) {
-    private record Row(String application, String name, String state, String outcome, boolean conflict, String problem) {}
+    private record Row(
+            String application, String name, String state, String outcome, boolean conflict, String problem) {}
 
     /** @throws CommandFailure if there is a conflict */
     void print(PipelineParts parts, List<StatePlan> plans) {
-        List<Row> rows = plans.stream().flatMap(plan -> plan.changes().stream().map(change -> row(plan, change))).toList();
+        List<Row> rows = plans.stream()
+                .flatMap(plan -> plan.changes().stream().map(change -> row(plan, change)))
+                .toList();
         if (isJson) {
             out.println(Json.line(rows));
         } else if (rows.isEmpty()) {
             out.println("There is no state.");
         } else {
             Table table = new Table("APPLICATION", "STATE", "OUTCOME", "CONFLICT");
-            rows.forEach(row -> table.row(row.application(), row.state(), row.outcome(), row.conflict() ? "yes" : row.problem().isEmpty() ? "" : "accepted"));
+            rows.forEach(row -> table.row(
+                    row.application(),
+                    row.state(),
+                    row.outcome(),
+                    row.conflict() ? "yes" : row.problem().isEmpty() ? "" : "accepted"));
             table.print(out);
         }
         throwConflicts(parts, plans);
@@ -35,7 +42,14 @@ record PlanReport(PrintStream out, boolean isJson) {
     static void throwConflicts(PipelineParts parts, List<StatePlan> plans) {
         String conflicts = IntStream.range(0, plans.size())
                 .filter(index -> !plans.get(index).conflicts().isEmpty())
-                .mapToObj(index -> plans.get(index).explanation(plans.size() == 1 ? "" : "app." + parts.applications().get(index).name() + "."))
+                .mapToObj(index -> plans.get(index)
+                        .explanation(
+                                plans.size() == 1
+                                        ? ""
+                                        : "app."
+                                                + parts.applications()
+                                                        .get(index)
+                                                        .name() + "."))
                 .collect(Collectors.joining("\n"));
         if (!conflicts.isEmpty()) {
             throw CommandFailure.conflicts(conflicts);
@@ -44,6 +58,12 @@ record PlanReport(PrintStream out, boolean isJson) {
 
     private static Row row(StatePlan plan, StateChange change) {
         String outcome = change.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return new Row(plan.applicationId(), change.name(), change.label(), outcome, plan.conflicts().contains(change), change.problem());
+        return new Row(
+                plan.applicationId(),
+                change.name(),
+                change.label(),
+                outcome,
+                plan.conflicts().contains(change),
+                change.problem());
     }
 }

@@ -57,8 +57,13 @@ public final class Pages {
         ApplicationPages owner = owners.get(0);
         Page refusal = refusal(request, owner.readers(), "READ on the application's group");
         // A console may have been opened to the network only for probes and metrics.
-        if (refusal == null && site.isConsole() && !owner.readers().isSecured() && !request.peer().isLoopbackAddress()) {
-            return Page.error(Page.FORBIDDEN, "Without logins, the console shows applications only on its own machine. Use run --http or StateServer");
+        if (refusal == null
+                && site.isConsole()
+                && !owner.readers().isSecured()
+                && !request.peer().isLoopbackAddress()) {
+            return Page.error(
+                    Page.FORBIDDEN,
+                    "Without logins, the console shows applications only on its own machine. Use run --http or StateServer");
         }
         return refusal != null ? refusal : owner.page(path.subList(isNamed ? 2 : 0, path.size()), request);
     }

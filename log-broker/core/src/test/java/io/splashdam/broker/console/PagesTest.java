@@ -38,7 +38,8 @@ class PagesTest {
 
     private static int status(Site site, String peer) throws UnknownHostException {
         site.addApplication(new Counts("app", HttpUsers.EVERYONE, null));
-        Request request = new Request(URI.create("/stores/counts/a"), header -> null, InetAddress.getByName(peer), false);
+        Request request =
+                new Request(URI.create("/stores/counts/a"), header -> null, InetAddress.getByName(peer), false);
         return new Pages(site, null, null).at(request).status();
     }
 }

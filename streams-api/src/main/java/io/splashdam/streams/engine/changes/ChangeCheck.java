@@ -42,7 +42,8 @@ public final class ChangeCheck {
         this.stored = read();
         this.plan = compare();
         if (!plan.conflicts().isEmpty()) {
-            // Another instance may have started for the first time between the reading of the topics and of the offsets.
+            // Another instance may have started for the first time between the reading of the topics and of the
+            // offsets.
             this.stored = read();
             this.plan = compare();
         }
@@ -51,11 +52,15 @@ public final class ChangeCheck {
     private StoredState read() {
         Set<String> topics = ifAllowed("check its state", logClient::topics, Set.of());
         Map<String, StoreDefinition> definitions = topics.contains(StoreDefinitions.topic(applicationId))
-                ? ifAllowed("check the definitions of its stores", () -> StoreDefinitions.read(logClient, applicationId), Map.of())
+                ? ifAllowed(
+                        "check the definitions of its stores",
+                        () -> StoreDefinitions.read(logClient, applicationId),
+                        Map.of())
                 : Map.of();
         return topics.isEmpty()
                 ? new StoredState(definitions, Set.of(), Set.of(), any -> false, any -> false, any -> false)
-                : new StateReader(logClient, applicationId).read(topics, definitions, Comparison.storedNames(declared, names));
+                : new StateReader(logClient, applicationId)
+                        .read(topics, definitions, Comparison.storedNames(declared, names));
     }
 
     private StatePlan compare() {
@@ -79,7 +84,9 @@ public final class ChangeCheck {
         }
         for (String entry : settings.list(StatePlan.ACCEPT)) {
             String name = entry.replaceFirst("@.*", "");
-            if (!stored.definitions().containsKey(name) && !declared.repartitions().contains(name) && plan.changes().stream().noneMatch(change -> change.name().equals(name))) {
+            if (!stored.definitions().containsKey(name)
+                    && !declared.repartitions().contains(name)
+                    && plan.changes().stream().noneMatch(change -> change.name().equals(name))) {
                 throw new ConfigException(StatePlan.ACCEPT + " names " + name + ", but application " + applicationId
                         + " has no such store or repartition topic; remove the entry");
             }
@@ -96,7 +103,10 @@ public final class ChangeCheck {
         declared.stores().forEach(store -> changed.put(names.storedName(store.name()), store.definition()));
         for (StateChange change : plan.changes()) {
             if (change.outcome() == StateChange.Outcome.GIVEN_UP) {
-                log.warn("Application {} no longer uses its {}. The topic, if any, is not deleted", applicationId, change.label());
+                log.warn(
+                        "Application {} no longer uses its {}. The topic, if any, is not deleted",
+                        applicationId,
+                        change.label());
                 changed.put(change.name(), stored.definition(change.name()).with(StoreDefinition.GIVEN_UP, "true"));
             }
         }
@@ -107,17 +117,22 @@ public final class ChangeCheck {
                 .filter(topic -> stored.definition(topic).isGivenUp())
                 .forEach(topic -> changed.put(topic, StoreDefinition.UNKNOWN));
         if (!changed.isEmpty()) {
-            boolean unused = ifAllowed("record the definitions of its stores", () -> {
-                StoreDefinitions.write(logClient, applicationId, changed, nowMs);
-                return true;
-            }, false);
+            boolean unused = ifAllowed(
+                    "record the definitions of its stores",
+                    () -> {
+                        StoreDefinitions.write(logClient, applicationId, changed, nowMs);
+                        return true;
+                    },
+                    false);
         }
     }
 
     private void warnOfTwins() {
         declared.stores().stream()
                 .filter(store -> GeneratedNames.isGenerated(store.name()))
-                .collect(Collectors.groupingBy(store -> List.of(GeneratedNames.withoutNumber(store.name()), store.definition().signature())))
+                .collect(Collectors.groupingBy(store -> List.of(
+                        GeneratedNames.withoutNumber(store.name()),
+                        store.definition().signature())))
                 .values()
                 .stream()
                 .filter(twins -> twins.size() > 1)
@@ -136,7 +151,11 @@ public final class ChangeCheck {
             if (LogAccessFailure.isTimeout(e)) {
                 throw e;
             }
-            log.warn("Application {} cannot {}, so a changed topology may go unnoticed: {}", applicationId, purpose, e.getMessage());
+            log.warn(
+                    "Application {} cannot {}, so a changed topology may go unnoticed: {}",
+                    applicationId,
+                    purpose,
+                    e.getMessage());
             return otherwise;
         }
     }

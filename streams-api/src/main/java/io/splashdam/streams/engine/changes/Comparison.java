@@ -15,16 +15,21 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         Set<String> used = storedNames(declared, names);
         return Stream.of(
                         declared.stores().stream().map(this::ofStore),
-                        stored.stores().stream().filter(store -> !used.contains(store)).map(this::ofUnusedStore),
+                        stored.stores().stream()
+                                .filter(store -> !used.contains(store))
+                                .map(this::ofUnusedStore),
                         declared.repartitions().stream().flatMap(this::ofRepartition),
-                        stored.usedRepartitions().stream().filter(topic -> !used.contains(topic)).map(this::ofUnusedRepartition))
+                        stored.usedRepartitions().stream()
+                                .filter(topic -> !used.contains(topic))
+                                .map(this::ofUnusedRepartition))
                 .flatMap(Function.identity())
                 .toList();
     }
 
     /** Returns the names under which the stores and repartition topics of a topology keep their data. */
     static Set<String> storedNames(DeclaredState declared, StateNames names) {
-        return Stream.concat(declared.stores().stream().map(DeclaredState.Store::name), declared.repartitions().stream())
+        return Stream.concat(
+                        declared.stores().stream().map(DeclaredState.Store::name), declared.repartitions().stream())
                 .map(names::storedName)
                 .collect(Collectors.toSet());
     }
@@ -34,7 +39,9 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         StoreDefinition before = stored.definition(storedName);
         boolean isFromInput = store.has(StoreDefinition.CHANGELOG, StoreDefinition.INPUT);
         boolean hasChangelog = stored.changelogs().contains(storedName);
-        List<String> changes = before.isKnown() ? store.definition().changesSince(before, GeneratedNames.isGenerated(store.name())) : List.of();
+        List<String> changes = before.isKnown()
+                ? store.definition().changesSince(before, GeneratedNames.isGenerated(store.name()))
+                : List.of();
         boolean isSame = changes.isEmpty() && !before.isGivenUp();
         boolean isPresent = store.has(StoreDefinition.CHANGELOG, StoreDefinition.OWN) ? hasChangelog : before.isKnown();
         if (isFromInput || (isSame && isPresent)) {
@@ -48,7 +55,11 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         boolean lacksRecords = store.has(StoreDefinition.CHANGELOG, StoreDefinition.OWN)
                 && !store.has(StoreDefinition.KIND, StoreDefinition.BUFFER)
                 && inputs.stream().anyMatch(stored.isProcessed());
-        return change(store, StateChange.Outcome.NEW, lacksRecords ? "would start empty, without the records that have been processed" : "", store.name());
+        return change(
+                store,
+                StateChange.Outcome.NEW,
+                lacksRecords ? "would start empty, without the records that have been processed" : "",
+                store.name());
     }
 
     private StateChange ofChangedStore(DeclaredState.Store store, StoreDefinition before, List<String> changes) {
@@ -61,7 +72,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         return change(store, StateChange.Outcome.CHANGED, problem, isUsable ? confirmation : "");
     }
 
-    private static StateChange change(DeclaredState.Store store, StateChange.Outcome outcome, String problem, String confirmation) {
+    private static StateChange change(
+            DeclaredState.Store store, StateChange.Outcome outcome, String problem, String confirmation) {
         return new StateChange(store.name(), "store " + store.label(), outcome, problem, confirmation);
     }
 
@@ -73,7 +85,9 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         if (twin != null) {
             problem = "is no longer in the topology, or has become " + twin.label() + ", which has the same definition";
         } else if ((isBuffer || GeneratedNames.isGenerated(store)) && stored.hasData(store)) {
-            problem = isBuffer ? "is no longer in the topology, and may hold records that were never forwarded" : "is no longer in the topology";
+            problem = isBuffer
+                    ? "is no longer in the topology, and may hold records that were never forwarded"
+                    : "is no longer in the topology";
         }
         return new StateChange(store, "store " + store, StateChange.Outcome.GIVEN_UP, problem, store);
     }
@@ -82,9 +96,12 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
     private DeclaredState.@Nullable Store keptTwin(String unused) {
         StoreDefinition definition = stored.definition(unused);
         return declared.stores().stream()
-                .filter(store -> GeneratedNames.isGenerated(unused) && !names.stored().containsKey(store.name()))
-                .filter(store -> GeneratedNames.withoutNumber(store.name()).equals(GeneratedNames.withoutNumber(unused)))
-                .filter(store -> !definition.isKnown() || definition.signature().equals(store.definition().signature()))
+                .filter(store ->
+                        GeneratedNames.isGenerated(unused) && !names.stored().containsKey(store.name()))
+                .filter(store ->
+                        GeneratedNames.withoutNumber(store.name()).equals(GeneratedNames.withoutNumber(unused)))
+                .filter(store -> !definition.isKnown()
+                        || definition.signature().equals(store.definition().signature()))
                 .filter(store -> ofStore(store).outcome() == StateChange.Outcome.KEPT && stored.hasData(store.name()))
                 .findFirst()
                 .orElse(null);
@@ -98,14 +115,22 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         }
         boolean mayBeOfAnother = stored.definition(storedName).isGivenUp()
                 || (Pairing.isNumberedByItself(topic) && !names.stored().containsKey(topic) && haveNumbersChanged());
-        return Stream.of(mayBeOfAnother && stored.hasUnread().test(storedName)
-                ? new StateChange(topic, "repartition topic " + topic, StateChange.Outcome.CHANGED, "has unread records that may be those of another operator", topic)
-                : new StateChange(topic, "repartition topic " + topic, StateChange.Outcome.KEPT, "", ""));
+        return Stream.of(
+                mayBeOfAnother && stored.hasUnread().test(storedName)
+                        ? new StateChange(
+                                topic,
+                                "repartition topic " + topic,
+                                StateChange.Outcome.CHANGED,
+                                "has unread records that may be those of another operator",
+                                topic)
+                        : new StateChange(topic, "repartition topic " + topic, StateChange.Outcome.KEPT, "", ""));
     }
 
     private boolean haveNumbersChanged() {
-        Function<Stream<String>, Set<String>> numbered = topics -> topics.filter(Pairing::isNumberedByItself).collect(Collectors.toSet());
-        return !numbered.apply(stored.usedRepartitions().stream()).equals(numbered.apply(declared.repartitions().stream().map(names::storedName)));
+        Function<Stream<String>, Set<String>> numbered =
+                topics -> topics.filter(Pairing::isNumberedByItself).collect(Collectors.toSet());
+        return !numbered.apply(stored.usedRepartitions().stream())
+                .equals(numbered.apply(declared.repartitions().stream().map(names::storedName)));
     }
 
     private StateChange ofUnusedRepartition(String topic) {

@@ -68,7 +68,11 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             }
         }
         StateNames names = StateNames.of(settings);
-        return new DeclaredState(stores, topology.repartitions().stream().map(each -> names.declaredName(each.topic())).toList());
+        return new DeclaredState(
+                stores,
+                topology.repartitions().stream()
+                        .map(each -> names.declaredName(each.topic()))
+                        .toList());
     }
 
     static boolean isExpiryIndex(StoreSpec store) {
@@ -85,22 +89,36 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 .filter(node -> node.stores().contains(store));
     }
 
-    private static Store store(ProcessorTopology topology, SubTopology part, StoreSpec spec, int position, AppSettings settings, Exchange exchange) {
-        List<SourceNode> sources = sourcesBefore(topology, users(part, spec.name()).toList());
-        Set<String> inputs = topics(sources).filter(topic -> !topology.isRepartition(topic)).collect(Collectors.toSet());
+    private static Store store(
+            ProcessorTopology topology,
+            SubTopology part,
+            StoreSpec spec,
+            int position,
+            AppSettings settings,
+            Exchange exchange) {
+        List<SourceNode> sources =
+                sourcesBefore(topology, users(part, spec.name()).toList());
+        Set<String> inputs =
+                topics(sources).filter(topic -> !topology.isRepartition(topic)).collect(Collectors.toSet());
         Set<String> committedWith = exchange == Exchange.LOCAL
                 ? inputs
-                : topics(part.sources()).map(topic -> exchange.topic(topology, settings.applicationId(), topic)).collect(Collectors.toSet());
+                : topics(part.sources())
+                        .map(topic -> exchange.topic(topology, settings.applicationId(), topic))
+                        .collect(Collectors.toSet());
         CallSite call = topology.storeCallSite(spec.name()).orElse(null);
         Map<String, String> fields = fields(spec, topology.storeSerdes(spec.name()), settings.serdes());
         fields.put(StoreDefinition.SUB_TOPOLOGY, spec.isLogged() ? "" : String.valueOf(part.id()));
         fields.put(StoreDefinition.METHOD, call == null ? "" : call.method());
         fields.put(StoreDefinition.POSITION, String.valueOf(position));
-        fields.put(StoreDefinition.INPUTS, sources.stream()
-                .flatMap(source -> source.pattern() == null ? source.topics().stream() : Stream.of(source.pattern().pattern().replace('\n', ' ')))
-                .filter(topic -> !topology.isRepartition(topic))
-                .sorted()
-                .collect(Collectors.joining(",")));
+        fields.put(
+                StoreDefinition.INPUTS,
+                sources.stream()
+                        .flatMap(source -> source.pattern() == null
+                                ? source.topics().stream()
+                                : Stream.of(source.pattern().pattern().replace('\n', ' ')))
+                        .filter(topic -> !topology.isRepartition(topic))
+                        .sorted()
+                        .collect(Collectors.joining(",")));
         fields.values().removeIf(String::isEmpty);
         return new Store(spec.name(), Objects.toString(call, ""), new StoreDefinition(fields), inputs, committedWith);
     }
@@ -108,13 +126,20 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
     private static Map<String, String> fields(StoreSpec spec, StoreSerdes serdes, DefaultSerdes defaults) {
         Map<String, String> fields = new HashMap<>();
         String kind = spec.shape().kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        fields.put(StoreDefinition.KIND, serdes.isBuffer() ? StoreDefinition.BUFFER : spec.type() instanceof StoreTypes.Built ? "custom" : kind);
+        fields.put(
+                StoreDefinition.KIND,
+                serdes.isBuffer() ? StoreDefinition.BUFFER : spec.type() instanceof StoreTypes.Built ? "custom" : kind);
         fields.put(StoreDefinition.KEYS, identity(serdes.key() != null ? serdes.key() : defaults.key()));
         fields.put(StoreDefinition.VALUES, identity(serdes.value() != null ? serdes.value() : defaults.value()));
         fields.put(StoreDefinition.WINDOWS, serdes.windows());
-        fields.put(StoreDefinition.WINDOW_SIZE, serdes.windowSizeMs() == 0 ? "" : String.valueOf(serdes.windowSizeMs()));
+        fields.put(
+                StoreDefinition.WINDOW_SIZE, serdes.windowSizeMs() == 0 ? "" : String.valueOf(serdes.windowSizeMs()));
         fields.put(StoreDefinition.GRACE, serdes.windows().isEmpty() ? "" : String.valueOf(serdes.graceMs()));
-        fields.put(StoreDefinition.CHANGELOG, spec.hasOwnChangelog() ? StoreDefinition.OWN : spec.isLogged() ? StoreDefinition.INPUT : StoreDefinition.NONE);
+        fields.put(
+                StoreDefinition.CHANGELOG,
+                spec.hasOwnChangelog()
+                        ? StoreDefinition.OWN
+                        : spec.isLogged() ? StoreDefinition.INPUT : StoreDefinition.NONE);
         return fields;
     }
 
@@ -142,7 +167,9 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             if (node instanceof SourceNode source) {
                 sources.add(source);
                 nodes.values().stream()
-                        .filter(other -> other instanceof SinkNode sink && topology.isRepartition(sink.topic()) && source.topics().contains(sink.topic()))
+                        .filter(other -> other instanceof SinkNode sink
+                                && topology.isRepartition(sink.topic())
+                                && source.topics().contains(sink.topic()))
                         .forEach(open::add);
             }
         }

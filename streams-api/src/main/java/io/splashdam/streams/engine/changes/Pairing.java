@@ -51,21 +51,36 @@ final class Pairing {
 
     /** Goes from the strongest evidence to the weakest. */
     private void pairStores(StateNames present) {
-        pair(store -> GeneratedNames.isGenerated(store.name()) ? null : present.storedName(store.name()), store -> store);
-        pair(store -> List.of(GeneratedNames.withoutNumber(store.name()), store.definition().signature()),
-                store -> List.of(GeneratedNames.withoutNumber(store), stored.definition(store).signature()));
-        pair(store -> store.definition().signature(), store -> stored.definition(store).signature());
-        pair(store -> GeneratedNames.withoutNumber(store.name()),
+        pair(
+                store -> GeneratedNames.isGenerated(store.name()) ? null : present.storedName(store.name()),
+                store -> store);
+        pair(
+                store -> List.of(
+                        GeneratedNames.withoutNumber(store.name()),
+                        store.definition().signature()),
+                store -> List.of(
+                        GeneratedNames.withoutNumber(store),
+                        stored.definition(store).signature()));
+        pair(
+                store -> store.definition().signature(),
+                store -> stored.definition(store).signature());
+        pair(
+                store -> GeneratedNames.withoutNumber(store.name()),
                 store -> stored.definition(store).isKnown() ? null : GeneratedNames.withoutNumber(store));
         pair(store -> present.storedName(store.name()), store -> store);
     }
 
     /** Pairs, in their order, the stores that have the same feature, if both sides have the same number of them. */
-    private void pair(Function<DeclaredState.Store, @Nullable Object> ofDeclared, Function<String, @Nullable Object> ofStored) {
+    private void pair(
+            Function<DeclaredState.Store, @Nullable Object> ofDeclared, Function<String, @Nullable Object> ofStored) {
         for (DeclaredState.Store store : List.copyOf(declaredLeft)) {
             Object feature = ofDeclared.apply(store);
-            List<String> candidates = storedLeft.stream().filter(each -> feature != null && feature.equals(ofStored.apply(each))).toList();
-            long rivals = declaredLeft.stream().filter(each -> Objects.equals(feature, ofDeclared.apply(each))).count();
+            List<String> candidates = storedLeft.stream()
+                    .filter(each -> feature != null && feature.equals(ofStored.apply(each)))
+                    .toList();
+            long rivals = declaredLeft.stream()
+                    .filter(each -> Objects.equals(feature, ofDeclared.apply(each)))
+                    .count();
             if (candidates.size() == rivals) {
                 pairs.put(store.name(), candidates.get(0));
                 declaredLeft.remove(store);

@@ -33,7 +33,8 @@ public record StateNames(Map<String, String> stored) {
         for (String entry : settings.list(SETTING)) {
             String[] pair = entry.split(" *= *", -1);
             if (pair.length != 2 || !pair[1].matches("[a-zA-Z0-9._-]+") || stored.put(pair[0], pair[1]) != null) {
-                throw new ConfigException(SETTING + " has the entry '" + entry + "': expected NEW=OLD, once for each NEW");
+                throw new ConfigException(
+                        SETTING + " has the entry '" + entry + "': expected NEW=OLD, once for each NEW");
             }
         }
         return new StateNames(stored);
@@ -41,7 +42,8 @@ public record StateNames(Map<String, String> stored) {
 
     /** Returns the stored name. The repartition topic that is named after a store follows it. */
     String storedName(String name) {
-        String ofStore = name.endsWith(REPARTITION) ? stored.get(name.substring(0, name.length() - REPARTITION.length())) : null;
+        String ofStore =
+                name.endsWith(REPARTITION) ? stored.get(name.substring(0, name.length() - REPARTITION.length())) : null;
         return stored.getOrDefault(name, ofStore == null ? name : ofStore + REPARTITION);
     }
 
@@ -61,16 +63,19 @@ public record StateNames(Map<String, String> stored) {
         if (stored.isEmpty()) {
             return topology;
         }
-        List<String> topics = topology.repartitions().stream().map(Repartition::topic).toList();
+        List<String> topics =
+                topology.repartitions().stream().map(Repartition::topic).toList();
         for (String name : stored.keySet()) {
             if (!topology.storeNames().contains(name) && !topics.contains(name)) {
                 throw new ConfigException(SETTING + " names " + name + ", but the topology has no such store or"
-                        + " repartition topic. If it has changed again, start without " + SETTING + " to get a new proposal");
+                        + " repartition topic. If it has changed again, start without " + SETTING
+                        + " to get a new proposal");
             }
         }
         expectDistinct(topology.storeNames());
         expectDistinct(topics);
-        return topology.withStores(spec -> spec.withStoredName(storedName(spec))).withRepartitionNames(this::storedName);
+        return topology.withStores(spec -> spec.withStoredName(storedName(spec)))
+                .withRepartitionNames(this::storedName);
     }
 
     private String storedName(StoreSpec store) {
@@ -84,8 +89,8 @@ public record StateNames(Map<String, String> stored) {
         for (String name : names) {
             String other = owners.put(storedName(name), name);
             if (other != null) {
-                throw new ConfigException(SETTING + " gives the data of " + storedName(name) + " to both " + other + " and "
-                        + name + "; add an entry that gives one of them another name");
+                throw new ConfigException(SETTING + " gives the data of " + storedName(name) + " to both " + other
+                        + " and " + name + "; add an entry that gives one of them another name");
             }
         }
     }

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
  * @param conflicts those of the changes that can make results wrong, and that the settings do not confirm
  * @param remedies sentences that say how to resolve the conflicts
  */
-public record StatePlan(String applicationId, List<StateChange> changes, List<StateChange> conflicts, List<String> remedies) {
+public record StatePlan(
+        String applicationId, List<StateChange> changes, List<StateChange> conflicts, List<String> remedies) {
     static final String ACCEPT = "state.changes.accept";
 
     /** The methods whose stores get exactly the name of their {@code Materialized}. */
@@ -23,7 +24,8 @@ public record StatePlan(String applicationId, List<StateChange> changes, List<St
     static StatePlan of(String applicationId, Comparison comparison, List<String> accepted) {
         List<StateChange> changes = comparison.changes();
         List<StateChange> conflicts = conflicts(changes, accepted);
-        return new StatePlan(applicationId, changes, conflicts, conflicts.isEmpty() ? List.of() : remedies(comparison, accepted));
+        return new StatePlan(
+                applicationId, changes, conflicts, conflicts.isEmpty() ? List.of() : remedies(comparison, accepted));
     }
 
     private static List<StateChange> conflicts(List<StateChange> changes, List<String> accepted) {
@@ -37,8 +39,12 @@ public record StatePlan(String applicationId, List<StateChange> changes, List<St
             remedies.add(renaming(comparison.declared(), proposed));
         }
         // Only what is left after the proposal needs a confirmation.
-        List<StateChange> left = conflicts(new Comparison(comparison.declared(), comparison.stored(), proposed).changes(), accepted);
-        List<String> confirmations = left.stream().map(StateChange::confirmation).filter(entry -> !entry.isEmpty()).toList();
+        List<StateChange> left =
+                conflicts(new Comparison(comparison.declared(), comparison.stored(), proposed).changes(), accepted);
+        List<String> confirmations = left.stream()
+                .map(StateChange::confirmation)
+                .filter(entry -> !entry.isEmpty())
+                .toList();
         if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.CHANGED)) {
             remedies.add("To let a changed store start empty, give it a new name.");
         }
@@ -46,7 +52,8 @@ public record StatePlan(String applicationId, List<StateChange> changes, List<St
             remedies.add("If an unused store or topic has a successor, add NEW=OLD to " + StateNames.SETTING + ".");
         }
         if (!confirmations.isEmpty()) {
-            remedies.add("To go on with " + (proposed.equals(comparison.names()) ? "this" : "the rest") + " as described, set " + ACCEPT + "=" + String.join(",", confirmations));
+            remedies.add("To go on with " + (proposed.equals(comparison.names()) ? "this" : "the rest")
+                    + " as described, set " + ACCEPT + "=" + String.join(",", confirmations));
         }
         remedies.add("To process the input again with empty state, use splashdam reset.");
         return remedies;
@@ -56,18 +63,26 @@ public record StatePlan(String applicationId, List<StateChange> changes, List<St
         if (proposed.stored().isEmpty()) {
             return "To keep the state, remove " + StateNames.SETTING + ".";
         }
-        List<DeclaredState.Store> renamed = declared.stores().stream().filter(store -> proposed.stored().containsKey(store.name())).toList();
-        String text = "To keep the state, check that these are the right pairs of new and old names, and set " + StateNames.SETTING + "=" + proposed;
+        List<DeclaredState.Store> renamed = declared.stores().stream()
+                .filter(store -> proposed.stored().containsKey(store.name()))
+                .toList();
+        String text = "To keep the state, check that these are the right pairs of new and old names, and set "
+                + StateNames.SETTING + "=" + proposed;
         if (renamed.size() < proposed.stored().size()
-                || !renamed.stream().allMatch(store -> MATERIALIZING.contains(store.definition().get(StoreDefinition.METHOD)))) {
+                || !renamed.stream()
+                        .allMatch(store ->
+                                MATERIALIZING.contains(store.definition().get(StoreDefinition.METHOD)))) {
             return text;
         }
         // Naming a store changes the numbers of those behind it, so these are named too.
-        return text + "\nOr put the old names into the code:" + declared.stores().stream()
-                .filter(store -> renamed.contains(store) || GeneratedNames.isGenerated(store.name()))
-                .filter(store -> MATERIALIZING.contains(store.definition().get(StoreDefinition.METHOD)))
-                .map(store -> "\n  " + store.call() + ": Materialized.as(\"" + proposed.storedName(store.name()) + "\")")
-                .collect(Collectors.joining());
+        return text + "\nOr put the old names into the code:"
+                + declared.stores().stream()
+                        .filter(store -> renamed.contains(store) || GeneratedNames.isGenerated(store.name()))
+                        .filter(store ->
+                                MATERIALIZING.contains(store.definition().get(StoreDefinition.METHOD)))
+                        .map(store -> "\n  " + store.call() + ": Materialized.as(\"" + proposed.storedName(store.name())
+                                + "\")")
+                        .collect(Collectors.joining());
     }
 
     /**
@@ -77,7 +92,11 @@ public record StatePlan(String applicationId, List<StateChange> changes, List<St
      */
     public String explanation(String prefix) {
         return "The topology of application " + applicationId + " does not match its state:\n"
-                + conflicts.stream().map(change -> "  " + change.label() + " " + change.problem() + "\n").collect(Collectors.joining())
-                + String.join("\n", remedies).replace(" state.names", " " + prefix + "state.names").replace(" " + ACCEPT, " " + prefix + ACCEPT);
+                + conflicts.stream()
+                        .map(change -> "  " + change.label() + " " + change.problem() + "\n")
+                        .collect(Collectors.joining())
+                + String.join("\n", remedies)
+                        .replace(" state.names", " " + prefix + "state.names")
+                        .replace(" " + ACCEPT, " " + prefix + ACCEPT);
     }
 }

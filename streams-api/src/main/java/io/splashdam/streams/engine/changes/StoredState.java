@@ -36,7 +36,8 @@ record StoredState(
         return Stream.concat(definitions.keySet().stream(), changelogs.stream())
                 .distinct()
                 .filter(store -> !definition(store).isGivenUp())
-                .sorted(Comparator.comparing((String store) -> "%10s".formatted(definition(store).get(StoreDefinition.POSITION)))
+                .sorted(Comparator.comparing((String store) ->
+                                "%10s".formatted(definition(store).get(StoreDefinition.POSITION)))
                         .thenComparing(GeneratedNames::number)
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
@@ -44,7 +45,10 @@ record StoredState(
 
     /** Returns the repartition topics of the last run. */
     List<String> usedRepartitions() {
-        return repartitions.stream().filter(topic -> !definition(topic).isGivenUp()).sorted().toList();
+        return repartitions.stream()
+                .filter(topic -> !definition(topic).isGivenUp())
+                .sorted()
+                .toList();
     }
 
     /** Returns true if a store may have entries, in its changelog or else in the files of an instance. */

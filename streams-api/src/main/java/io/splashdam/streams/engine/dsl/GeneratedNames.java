@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.dsl;
 
-import java.util.regex.Matcher;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
-import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,7 +46,9 @@ public final class GeneratedNames {
         String found = Stream.of(
                         listed("changelog topics", changelogs),
                         listed("state stores", topology.storeNames().stream()),
-                        listed("repartition topics", topology.repartitions().stream().map(Repartition::topic)))
+                        listed(
+                                "repartition topics",
+                                topology.repartitions().stream().map(Repartition::topic)))
                 .filter(list -> !list.isEmpty())
                 .collect(Collectors.joining(", "));
         if (!found.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.dsl;
 
-import java.util.TreeSet;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.StreamsConfig;
@@ -41,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -204,7 +204,8 @@ public final class Graph {
     void addHolding(String name, String parent, Held<?, ?> held, Function<String, OperatorFactory> operator) {
         String store = name + "-store";
         builder.addStore(
-                new StoreSpec(store, ValueLayout.PLAIN, true), StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde()));
+                new StoreSpec(store, ValueLayout.PLAIN, true),
+                StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde()));
         builder.add(new ProcessorNode(name, List.of(parent), operator.apply(store), List.of(store)));
     }
 

@@ -215,7 +215,11 @@ final class StreamStreamJoins<K, V1, V2, R> {
                                 .withType(StoreTypes.ofDsl(
                                         supplier, how.storeType(), suppliers -> suppliers.windowStore(params)))
                                 .withChangelogConfig(changelogConfig),
-                        new StoreSerdes(keys, values).withWindows("join of " + windows.beforeMs() + " ms before and " + windows.afterMs() + " ms after", windows.gracePeriodMs()));
+                        new StoreSerdes(keys, values)
+                                .withWindows(
+                                        "join of " + windows.beforeMs() + " ms before and " + windows.afterMs()
+                                                + " ms after",
+                                        windows.gracePeriodMs()));
         return new JoinBuffer.Side(name, keys, values);
     }
 

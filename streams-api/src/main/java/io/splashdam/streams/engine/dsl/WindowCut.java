@@ -99,7 +99,8 @@ sealed interface WindowCut {
         @Override
         public String description() {
             if (windows instanceof TimeWindows time) {
-                return time.size() + " ms" + (time.advanceMs() == time.size() ? "" : " every " + time.advanceMs() + " ms");
+                return time.size() + " ms"
+                        + (time.advanceMs() == time.size() ? "" : " every " + time.advanceMs() + " ms");
             }
             return windows instanceof UnlimitedWindows unlimited
                     ? "unlimited from " + unlimited.startMs()
@@ -208,7 +209,8 @@ sealed interface WindowCut {
 
         @Override
         public StoreSerdes serdes(@Nullable Serde<?> keys, @Nullable Serde<?> values) {
-            return new StoreSerdes(keys, values).withWindows("sessions with a gap of " + windows.inactivityGap() + " ms", windows.gracePeriodMs());
+            return new StoreSerdes(keys, values)
+                    .withWindows("sessions with a gap of " + windows.inactivityGap() + " ms", windows.gracePeriodMs());
         }
 
         @Override

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.serde.UnreadableState;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.engine.serde.UnreadableState;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

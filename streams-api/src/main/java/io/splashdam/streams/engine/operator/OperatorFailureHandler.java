@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.serde.UnreadableState;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
+import io.splashdam.streams.engine.serde.UnreadableState;
 import org.jspecify.annotations.Nullable;
 
 /**

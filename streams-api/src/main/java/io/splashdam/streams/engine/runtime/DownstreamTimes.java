@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.state.StateStores;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.operator.OperatorTimes;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.CommitMetadata;
@@ -41,7 +41,11 @@ final class DownstreamTimes {
         StateStores stores = task.stores();
         String owner = stores == null
                 ? topic
-                : stores.all().stream().map(store -> store.spec().storedName()).sorted().findFirst().orElse(topic);
+                : stores.all().stream()
+                        .map(store -> store.spec().storedName())
+                        .sorted()
+                        .findFirst()
+                        .orElse(topic);
         String hash = Integer.toUnsignedString(owner.hashCode(), Character.MAX_RADIX);
         tasks.put(PREFIX + hash + "_" + task.id().partition(), task);
     }

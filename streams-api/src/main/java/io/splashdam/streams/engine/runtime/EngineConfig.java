@@ -119,7 +119,8 @@ public record EngineConfig(
 
     /** Returns the topic from which a store of the given application is restored. */
     public static String changelogTopic(String applicationId, StoreSpec store) {
-        return Objects.requireNonNullElseGet(store.sourceTopic(), () -> changelogTopic(applicationId, store.storedName()));
+        return Objects.requireNonNullElseGet(
+                store.sourceTopic(), () -> changelogTopic(applicationId, store.storedName()));
     }
 
     /** Returns the name of the changelog of a store in the given application. */

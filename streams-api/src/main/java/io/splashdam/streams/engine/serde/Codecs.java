@@ -1,15 +1,15 @@
 package io.splashdam.streams.engine.serde;
 
-import java.util.stream.Stream;
-import java.util.Objects;
-import java.util.regex.Pattern;
 import io.splashdam.streams.kstream.SessionWindowedDeserializer;
 import io.splashdam.streams.kstream.SessionWindowedSerializer;
 import io.splashdam.streams.kstream.TimeWindowedDeserializer;
 import io.splashdam.streams.kstream.TimeWindowedSerializer;
 import io.splashdam.streams.kstream.Windowed;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;

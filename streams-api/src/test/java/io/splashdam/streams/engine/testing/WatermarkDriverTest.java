@@ -179,8 +179,7 @@ class WatermarkDriverTest {
     void nodeStandsInTheDescription() {
         builder.stream("a", CONSUMED).to("out");
         assertThat(builder.build().describe().toString())
-                .contains("Processor: KSTREAM-SOURCE-0000000000-watermarks"
-                        + " (stores: [watermarks-61])");
+                .contains("Processor: KSTREAM-SOURCE-0000000000-watermarks" + " (stores: [watermarks-61])");
     }
 
     @Test

@@ -2,21 +2,21 @@ package org.example.dropin.random;
 
 import static org.awaitility.Awaitility.await;
 
-import java.util.HashMap;
-import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.runtime.StartFailure;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
@@ -98,18 +98,29 @@ public final class BacklogRuns {
          * @param isChanged false to leave out the filters
          */
         public static Map<String, List<String>> changed(
-                long seed, Map<String, String> settings, BooleanSupplier isConsumed, Splashdam broker, Runnable addInput, boolean isChanged) {
+                long seed,
+                Map<String, String> settings,
+                BooleanSupplier isConsumed,
+                Splashdam broker,
+                Runnable addInput,
+                boolean isChanged) {
             Map<Integer, Set<String>> memories = new ConcurrentHashMap<>();
             Backlog original = new Backlog(seed, new Restart(memories, 0, 0));
             run(original, settings, isConsumed, broker);
             run(original, settings, isConsumed, broker);
             addInput.run();
             SplittableRandom random = new SplittableRandom(seed);
-            Backlog changed = new Backlog(seed, new Restart(memories, random.nextInt(Math.max(1, original.streamCount())), isChanged ? 1 + random.nextInt(8) : 0));
+            Backlog changed = new Backlog(
+                    seed,
+                    new Restart(
+                            memories,
+                            random.nextInt(Math.max(1, original.streamCount())),
+                            isChanged ? 1 + random.nextInt(8) : 0));
             try {
                 return run(changed, settings, isConsumed, broker);
             } catch (StartFailure e) {
-                Matcher proposal = Pattern.compile("and set state\\.names=(\\S+)").matcher(e.getMessage());
+                Matcher proposal =
+                        Pattern.compile("and set state\\.names=(\\S+)").matcher(e.getMessage());
                 if (!proposal.find()) {
                     throw e;
                 }

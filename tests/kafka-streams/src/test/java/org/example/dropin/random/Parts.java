@@ -165,7 +165,8 @@ final class Parts {
     KStream<String, String> stream(Defined least) {
         KStream<String, String> stream = existing(streams, least, 6, "stream");
         if (stream == null) {
-            stream = changed(builder.stream(input(), Consumed.with(serde(), serde()).withName(choices.nameOrNull("source"))));
+            stream = changed(
+                    builder.stream(input(), Consumed.with(serde(), serde()).withName(choices.nameOrNull("source"))));
             KStream<String, String> source = stream;
             recordCalls(() -> source);
             add(streams, stream, "stream", Defined.ORDER);

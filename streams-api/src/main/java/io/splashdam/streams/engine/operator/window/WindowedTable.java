@@ -82,7 +82,8 @@ final class WindowedTable {
             store.keepCommittedValues();
         }
         // With watermarks, closed sessions must stay closed.
-        this.mayKeepExpired = changes.requirements().allowsCache(context) && spec.isCached() && !progress.usesWatermarks();
+        this.mayKeepExpired =
+                changes.requirements().allowsCache(context) && spec.isCached() && !progress.usesWatermarks();
         if (!isOnClose) {
             keepExpired();
         }

@@ -1,13 +1,13 @@
 package io.splashdam.streams.engine.stores.typed;
 
 import io.splashdam.streams.engine.serde.UnreadableState;
-import java.util.function.Function;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.StateStoreContext;
 import io.splashdam.streams.state.StateSerdes;
 import io.splashdam.streams.state.ValueAndTimestamp;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;

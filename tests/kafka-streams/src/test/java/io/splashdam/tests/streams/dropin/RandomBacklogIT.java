@@ -2,10 +2,6 @@ package io.splashdam.tests.streams.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import io.splashdam.broker.Splashdam;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,18 +10,22 @@ import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.example.dropin.random.Backlog;
 import org.example.dropin.random.BacklogRuns;
@@ -61,7 +61,9 @@ class RandomBacklogIT {
             "poll.ms", "20");
 
     private static final List<Mode> MODES = Stream.of(Mode.values())
-            .filter(mode -> mode != Mode.APACHE && mode != Mode.RESTARTED && mode.name().matches(System.getProperty("random.modes", ".*")))
+            .filter(mode -> mode != Mode.APACHE
+                    && mode != Mode.RESTARTED
+                    && mode.name().matches(System.getProperty("random.modes", ".*")))
             .toList();
 
     private final URLClassLoader relocated;
@@ -129,7 +131,8 @@ class RandomBacklogIT {
             threads.shutdown();
         }
 
-        System.out.println(count + " seeds from " + first + "; Kafka Streams rejects " + invalidSeeds + "; " + refusedSeeds.size() + " changed topologies needed state.names");
+        System.out.println(count + " seeds from " + first + "; Kafka Streams rejects " + invalidSeeds + "; "
+                + refusedSeeds.size() + " changed topologies needed state.names");
         assertThat(failed)
                 .as("the seeds that differ; to repeat one: " + command("SEED"))
                 .isEmpty();
@@ -158,7 +161,8 @@ class RandomBacklogIT {
         for (Mode mode : MODES) {
             String difference;
             try {
-                Map<String, List<String>> compared = new TreeMap<>(mode == Mode.CHANGED && hasOuterJoin ? run(Mode.RESTARTED, seed, backlog) : expected);
+                Map<String, List<String>> compared = new TreeMap<>(
+                        mode == Mode.CHANGED && hasOuterJoin ? run(Mode.RESTARTED, seed, backlog) : expected);
                 compared.keySet().removeIf(name -> mode == Mode.CHANGED && name.startsWith("calls"));
                 difference = difference(compared, run(mode, seed, backlog));
             } catch (Exception e) {
@@ -212,9 +216,18 @@ class RandomBacklogIT {
             } else if (isInterrupted) {
                 Set<Backlog.Entry> written = Collections.newSetFromMap(new IdentityHashMap<>());
                 written.addAll(first);
-                Runnable addInput = () -> broker.write(backlog.input().stream().filter(entry -> !written.contains(entry)).toList());
+                Runnable addInput = () -> broker.write(backlog.input().stream()
+                        .filter(entry -> !written.contains(entry))
+                        .toList());
                 Method changed = ownApi.loadClass(BacklogRuns.InProcess.class.getName())
-                        .getMethod("changed", long.class, Map.class, BooleanSupplier.class, Splashdam.class, Runnable.class, boolean.class);
+                        .getMethod(
+                                "changed",
+                                long.class,
+                                Map.class,
+                                BooleanSupplier.class,
+                                Splashdam.class,
+                                Runnable.class,
+                                boolean.class);
                 results = invoke(changed, seed, settings, isConsumed, broker.splashdam, addInput, mode == Mode.CHANGED);
                 if (results.remove("refused") != null) {
                     refusedSeeds.add(seed);
