@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param keySerde name of the format of the keys, or null if it is unknown
  * @param valueSerde name of the format of the values, or null if it is unknown
  * @param sourceTopic the input topic that serves as the changelog, and to which the store's position refers; or null
- * @param sourceTopicId the id of that topic, or null if it is unknown
+ * @param changelogId the topic id of the changelog, or null if it is unknown
  */
 public record StoreFormat(
         StoreShape.Kind kind,
@@ -28,7 +28,7 @@ public record StoreFormat(
         @Nullable String keySerde,
         @Nullable String valueSerde,
         @Nullable String sourceTopic,
-        @Nullable String sourceTopicId) {
+        @Nullable String changelogId) {
 
     /** Describes the consequence of a difference between the stored format and the expected one. */
     public enum Compatibility {
@@ -58,11 +58,11 @@ public record StoreFormat(
 
     /** Returns the same format with the names of the formats of keys and values. Null means unknown. */
     public StoreFormat withSerdes(@Nullable String key, @Nullable String value) {
-        return new StoreFormat(kind, layout, segmentMs, retainsDuplicates, key, value, sourceTopic, sourceTopicId);
+        return new StoreFormat(kind, layout, segmentMs, retainsDuplicates, key, value, sourceTopic, changelogId);
     }
 
-    /** Returns the same format with the id of the source topic. Null means unknown. */
-    public StoreFormat withSourceTopicId(@Nullable String id) {
+    /** Returns the same format with the topic id of the changelog. Null means unknown. */
+    public StoreFormat withChangelogId(@Nullable String id) {
         return new StoreFormat(kind, layout, segmentMs, retainsDuplicates, keySerde, valueSerde, sourceTopic, id);
     }
 
@@ -78,7 +78,7 @@ public record StoreFormat(
         return layout == stored.layout
                         && segmentMs == stored.segmentMs
                         && Objects.equals(sourceTopic, stored.sourceTopic)
-                        && !differs(sourceTopicId, stored.sourceTopicId)
+                        && !differs(changelogId, stored.changelogId)
                 ? Compatibility.COMPATIBLE
                 : Compatibility.RESTORE_REQUIRED;
     }
@@ -126,8 +126,8 @@ public record StoreFormat(
         if (sourceTopic != null) {
             fields.put("source.topic", sourceTopic);
         }
-        if (sourceTopicId != null) {
-            fields.put("source.topic.id", sourceTopicId);
+        if (changelogId != null) {
+            fields.put("changelog.id", changelogId);
         }
         StringBuilder text = new StringBuilder();
         fields.forEach(
@@ -150,7 +150,7 @@ public record StoreFormat(
                 fields.get("key"),
                 fields.get("value"),
                 fields.get("source.topic"),
-                fields.get("source.topic.id"));
+                fields.get("changelog.id"));
     }
 
     private static String required(Map<String, String> fields, String name) {

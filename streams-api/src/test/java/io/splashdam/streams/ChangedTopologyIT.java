@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
@@ -186,6 +187,39 @@ class ChangedTopologyIT {
                 .contains("changed its inputs from in to out", "state.names=");
     }
 
+    @Test
+    void exchangedStoresWithACommonTopicAreRefused() throws Exception {
+        rig.create("other");
+        Function<List<String>, Consumer<StreamsBuilder>> merging = topics -> builder -> topics.forEach(topic ->
+                filtered(builder, 0).merge(builder.stream(topic)).groupByKey().count());
+        run(3, merging.apply(List.of("out", "other")));
+        Consumer<StreamsBuilder> exchanged = merging.apply(List.of("other", "out"));
+
+        run(1, exchanged, "state.names", proposed("state.names", refusal(exchanged)));
+    }
+
+    @Test
+    void tableOfANewTopicCanBeJoinedToAProcessedStream() throws Exception {
+        run(3, builder -> filtered(builder, 0).foreach((key, value) -> {}));
+        rig.lines.writeByKey("out", "k", "row");
+
+        run(
+                1,
+                builder -> filtered(builder, 0)
+                        .leftJoin(builder.table("out"), (value, row) -> value)
+                        .foreach((key, value) -> results.put("joined", value)));
+
+        assertThat(results).containsEntry("joined", "2");
+    }
+
+    @Test
+    void proposedConfirmationsIncludeThoseThatAreStillNeeded() throws Exception {
+        run(1, Rig::copy);
+
+        assertThat(refusal(statistics(0, List.of("a", "b", "c")), "state.changes.accept", "b"))
+                .contains("state.changes.accept=a,b,c");
+    }
+
     private Consumer<StreamsBuilder> windows(int hours, int graceHours, String name) {
         return builder -> filtered(builder, 0)
                 .groupByKey()
@@ -270,6 +304,19 @@ class ChangedTopologyIT {
     }
 
     @Test
+    void patternDoesNotMatchTheMarkerOfAnotherApplicationsReset() throws Exception {
+        rig.create("ingest-splashdam-reset");
+        rig.lines.writeByKey("ingest-splashdam-reset", "state", "done");
+
+        run(
+                1,
+                builder ->
+                        builder.<String, String>stream(Pattern.compile("in.*")).foreach(results::put));
+
+        assertThat(results).containsOnlyKeys("k");
+    }
+
+    @Test
     void changelogsWithoutDefinitionsAreCheckedByTheirNames() throws Exception {
         run(5, statistics(0, List.of()));
         rig.client.deleteTopic("app-store-definitions");
@@ -286,6 +333,20 @@ class ChangedTopologyIT {
         rig.client.deleteTopic("app-counts-changelog");
 
         assertThat(refusal(counting)).contains("would start empty");
+    }
+
+    /** The position in the files of the first instance is within the new changelog. */
+    @Test
+    void filesFromBeforeTheDeletionOfAChangelogAreNotUsed(@TempDir Path first) throws Exception {
+        Consumer<StreamsBuilder> counting = builder -> count(filtered(builder, 0), "count", "counts");
+        run(1, counting, "default.dsl.store", "rocksDB", "state.dir", first.toString());
+        rig.client.deleteTopic("app-counts-changelog");
+        List.of("a", "b", "c").forEach(key -> rig.lines.writeByKey("in", key, "2"));
+        run(0, counting, "state.changes.accept", "counts");
+
+        run(1, counting, "default.dsl.store", "rocksDB", "state.dir", first.toString());
+
+        assertThat(results).containsEntry("count", 1L);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.splashdam.connect.pipeline.PipelineApplication;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.ResetMarker;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -135,8 +136,7 @@ final class Stages {
                 ? source.topics().stream()
                 : topics.stream()
                         .filter(pattern.asMatchPredicate())
-                        .filter(topic -> !InternalTopics.hasInternalName(id, topic)
-                                && !topic.equals(id + InternalTopics.DEFINITIONS)
-                                && !topic.equals(ResetMarker.topicOf(id)));
+                        .filter(topic ->
+                                !InternalTopics.hasInternalName(id, topic) && !FoundSources.isInternal(id, topic));
     }
 }

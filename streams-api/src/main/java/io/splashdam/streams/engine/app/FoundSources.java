@@ -78,7 +78,7 @@ public final class FoundSources {
 
     private List<String> matching(String source, Pattern pattern) {
         List<String> topics = present.get().stream()
-                .filter(topic -> pattern.matcher(topic).matches() && !isOwn(topic))
+                .filter(topic -> pattern.matcher(topic).matches() && !isInternal(applicationId, topic))
                 .sorted()
                 .toList();
         if (topics.isEmpty() && !mayFindNothing) {
@@ -95,10 +95,10 @@ public final class FoundSources {
         return topics;
     }
 
-    /** What the application has made itself; a pattern for everything does not mean that. */
-    private boolean isOwn(String topic) {
+    /** Returns true for the topics that no pattern of an application matches: its own, and the markers of resets. */
+    public static boolean isInternal(String applicationId, String topic) {
         return topic.equals(StoreDefinitions.topic(applicationId))
-                || topic.equals(ResetMarker.topicOf(applicationId))
+                || topic.endsWith(ResetMarker.SUFFIX)
                 || (topic.startsWith(applicationId + "-")
                         && (topic.endsWith("-changelog") || topic.endsWith("-repartition")));
     }

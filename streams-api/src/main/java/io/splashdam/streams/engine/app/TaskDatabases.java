@@ -86,10 +86,11 @@ final class TaskDatabases {
             return StoreFormat.of(store);
         }
         StoreSerdes serdes = topology.storeSerdes(store.name());
-        String sourceTopic = store.sourceTopic();
-        String topicId = sourceTopic == null ? "" : logClient.topicId(sourceTopic);
+        String topicId = store.isLogged()
+                ? logClient.topicId(topology.changelogTopic(config.applicationId(), store.name()))
+                : "";
         return StoreFormat.of(store)
-                .withSourceTopicId(topicId.isEmpty() ? null : topicId)
+                .withChangelogId(topicId.isEmpty() ? null : topicId)
                 .withSerdes(
                         format(serdes.key(), config.serdes().key()),
                         format(serdes.value(), config.serdes().value()));

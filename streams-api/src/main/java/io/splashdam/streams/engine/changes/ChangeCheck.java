@@ -42,8 +42,7 @@ public final class ChangeCheck {
         this.stored = read();
         this.plan = compare();
         if (!plan.conflicts().isEmpty()) {
-            // Another instance may have started for the first time between the reading of the topics and of the
-            // offsets.
+            // Another instance may have created its topics after they were listed.
             this.stored = read();
             this.plan = compare();
         }

@@ -40,7 +40,11 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         boolean isFromInput = store.has(StoreDefinition.CHANGELOG, StoreDefinition.INPUT);
         boolean hasChangelog = stored.changelogs().contains(storedName);
         List<String> changes = before.isKnown()
-                ? store.definition().changesSince(before, GeneratedNames.isGenerated(store.name()))
+                ? store.definition()
+                        .changesSince(
+                                before,
+                                GeneratedNames.isGenerated(store.name()),
+                                stored.definitions().values())
                 : List.of();
         boolean isSame = changes.isEmpty() && !before.isGivenUp();
         boolean isPresent = store.has(StoreDefinition.CHANGELOG, StoreDefinition.OWN) ? hasChangelog : before.isKnown();

@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 record DeclaredState(List<Store> stores, List<String> repartitions) {
     static final String EXPIRY = "-expiry";
 
+    private static final Set<String> JOINS = Set.of("join", "leftJoin", "outerJoin");
+
     /**
      * Describes a store.
      *
@@ -96,8 +98,14 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             int position,
             AppSettings settings,
             Exchange exchange) {
-        List<SourceNode> sources =
-                sourcesBefore(topology, users(part, spec.name()).toList());
+        CallSite call = topology.storeCallSite(spec.name()).orElse(null);
+        // A join only reads the stores that other calls have added.
+        List<ProcessorNode> writers = users(part, spec.name())
+                .filter(node -> topology.nodeCallSite(node.name())
+                        .filter(other -> JOINS.contains(other.method()) && !other.equals(call))
+                        .isEmpty())
+                .toList();
+        List<SourceNode> sources = sourcesBefore(topology, writers);
         Set<String> inputs =
                 topics(sources).filter(topic -> !topology.isRepartition(topic)).collect(Collectors.toSet());
         Set<String> committedWith = exchange == Exchange.LOCAL
@@ -105,7 +113,6 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 : topics(part.sources())
                         .map(topic -> exchange.topic(topology, settings.applicationId(), topic))
                         .collect(Collectors.toSet());
-        CallSite call = topology.storeCallSite(spec.name()).orElse(null);
         Map<String, String> fields = fields(spec, topology.storeSerdes(spec.name()), settings.serdes());
         fields.put(StoreDefinition.SUB_TOPOLOGY, spec.isLogged() ? "" : String.valueOf(part.id()));
         fields.put(StoreDefinition.METHOD, call == null ? "" : call.method());

@@ -39,21 +39,22 @@ public record StatePlan(
             remedies.add(renaming(comparison.declared(), proposed));
         }
         // Only what is left after the proposal needs a confirmation.
-        List<StateChange> left =
-                conflicts(new Comparison(comparison.declared(), comparison.stored(), proposed).changes(), accepted);
-        List<String> confirmations = left.stream()
-                .map(StateChange::confirmation)
-                .filter(entry -> !entry.isEmpty())
-                .toList();
+        List<StateChange> renamed = new Comparison(comparison.declared(), comparison.stored(), proposed).changes();
+        List<StateChange> left = conflicts(renamed, accepted);
         if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.CHANGED)) {
             remedies.add("To let a changed store start empty, give it a new name.");
         }
         if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.GIVEN_UP)) {
             remedies.add("If an unused store or topic has a successor, add NEW=OLD to " + StateNames.SETTING + ".");
         }
-        if (!confirmations.isEmpty()) {
+        if (left.stream().anyMatch(change -> !change.confirmation().isEmpty())) {
+            // The value replaces the present one, so it repeats the entries that are still needed.
+            String confirmations = conflicts(renamed, List.of()).stream()
+                    .map(StateChange::confirmation)
+                    .filter(entry -> !entry.isEmpty())
+                    .collect(Collectors.joining(","));
             remedies.add("To go on with " + (proposed.equals(comparison.names()) ? "this" : "the rest")
-                    + " as described, set " + ACCEPT + "=" + String.join(",", confirmations));
+                    + " as described, set " + ACCEPT + "=" + confirmations);
         }
         remedies.add("To process the input again with empty state, use splashdam reset.");
         return remedies;

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -87,6 +88,10 @@ public record StoreDefinition(Map<String, String> fields) {
         return new StoreDefinition(changed);
     }
 
+    List<String> inputs() {
+        return List.of(get(INPUTS).split(","));
+    }
+
     boolean isKnown() {
         return fields.containsKey(KIND);
     }
@@ -117,8 +122,9 @@ public record StoreDefinition(Map<String, String> fields) {
      * Returns the changes since {@code stored} that can make results wrong, in words.
      *
      * @param isGenerated true if the name of the store may have belonged to another operator
+     * @param all the recorded definitions of all stores
      */
-    List<String> changesSince(StoreDefinition stored, boolean isGenerated) {
+    List<String> changesSince(StoreDefinition stored, boolean isGenerated, Collection<StoreDefinition> all) {
         List<String> compared = new ArrayList<>(List.of(KIND, KEYS, VALUES, CHANGELOG, SUB_TOPOLOGY));
         compared.add(get(WINDOWS).isEmpty() || stored.get(WINDOWS).isEmpty() ? WINDOW_SIZE : WINDOWS);
         // A longer grace period opens closed windows again, whose entries may have expired.
@@ -129,8 +135,9 @@ public record StoreDefinition(Map<String, String> fields) {
         }
         if (isGenerated) {
             compared.add(METHOD);
-            if (Collections.disjoint(
-                    List.of(get(INPUTS).split(",")), List.of(stored.get(INPUTS).split(",")))) {
+            // A store may get a further input, unless this makes it look like another one that has moved.
+            if (Collections.disjoint(inputs(), stored.inputs())
+                    || all.stream().anyMatch(other -> other.signature().equals(signature()))) {
                 compared.add(INPUTS);
             }
         }

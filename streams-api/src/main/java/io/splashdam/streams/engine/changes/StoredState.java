@@ -58,6 +58,6 @@ record StoredState(
         }
         StoreDefinition definition = definition(store);
         return definition.get(StoreDefinition.CHANGELOG).equals(StoreDefinition.NONE)
-                && Stream.of(definition.get(StoreDefinition.INPUTS).split(",")).anyMatch(isProcessed);
+                && definition.inputs().stream().anyMatch(isProcessed);
     }
 }

@@ -3,14 +3,17 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.streams.engine.task.CommitMetadata;
 
 /**
- * Reads the topic {@code APPLICATION_ID-splashdam-reset}, in which {@code splashdam reset} records its progress (ADR 70). The topic
- * exists only if the application has been reset.
+ * Reads the topic {@code APPLICATION_ID-splashdam-reset}, in which {@code splashdam reset} records its progress
+ * (ADR 70). The topic exists only if the application has been reset.
  *
  * <pre>
  *   key: state      value: "pending " and the steps as JSON, or "done " and the time
  * </pre>
  */
 public final class ResetMarker {
+    /** What follows the application id in the name of the topic. */
+    public static final String SUFFIX = "-splashdam-reset";
+
     /** The key of all records. */
     public static final String KEY = "state";
 
@@ -24,7 +27,7 @@ public final class ResetMarker {
 
     /** Returns the name of an application's topic. */
     public static String topicOf(String applicationId) {
-        return applicationId + "-splashdam-reset";
+        return applicationId + SUFFIX;
     }
 
     /**
