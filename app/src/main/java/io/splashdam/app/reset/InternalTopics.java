@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * {@code a-b-counts-changelog} is the store {@code counts} of {@code a-b}, or {@code b-counts} of {@code a}. Pure.
  *
  * @param own the topics that belong to the application
- * @param doubtful the topics that may also belong to another one
+ * @param doubtful the topics that may also belong to something else
  */
 record InternalTopics(Set<String> own, Set<String> doubtful) {
     static final String DEFINITIONS = "-store-definitions";
@@ -20,19 +20,29 @@ record InternalTopics(Set<String> own, Set<String> doubtful) {
     private static final Pattern INTERNAL = Pattern.compile(".*-(changelog|repartition"
             + "|subscription-(registration|response)-topic|SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic)");
 
+    /** The names after the application id that users do not choose for their own topics. */
+    private static final Pattern GENERATED = Pattern.compile("(KSTREAM|KTABLE|COGROUPKSTREAM)-.*"
+            + "|watermarks-[0-9a-f]+-changelog|[^-]+-(repartition|subscription-(registration|response)-topic)");
+
     /** A name after the application id that cannot contain the rest of a longer id. */
-    private static final Pattern UNAMBIGUOUS = Pattern.compile(
-            "(KSTREAM|KTABLE|COGROUPKSTREAM)-.*|[^-]+-(changelog|repartition|subscription-(registration|response)-topic)");
+    private static final Pattern OF_NAMED_STORE = Pattern.compile("[^-]+-changelog");
 
     /**
      * Sorts the topics whose names begin with {@code id}.
      *
+     * @param hasTopology true if the claims of {@code id} include the names of its topology
      * @param applications the ids of all applications and groups that are known
      * @param claims returns the topics that an application is known to own
      */
     static InternalTopics of(
-            String id, Set<String> topics, Set<String> applications, Function<String, Set<String>> claims) {
+            String id,
+            boolean hasTopology,
+            Set<String> topics,
+            Set<String> applications,
+            Function<String, Set<String>> claims) {
         var found = new InternalTopics(new TreeSet<>(), new TreeSet<>());
+        // If the stores are known, a further changelog may be an ordinary topic, such as the changes of a database.
+        boolean areStoresKnown = hasTopology || topics.contains(id + DEFINITIONS);
         for (String topic : topics) {
             if (topic.equals(id + DEFINITIONS) || claims.apply(id).contains(topic)) {
                 found.own.add(topic);
@@ -41,10 +51,11 @@ record InternalTopics(Set<String> own, Set<String> doubtful) {
                         .filter(other -> !other.equals(id) && hasInternalName(other, topic))
                         .toList();
                 if (others.stream().noneMatch(other -> claims.apply(other).contains(topic))) {
+                    String name = topic.substring(id.length() + 1);
                     boolean isCertain = others.isEmpty()
-                            && UNAMBIGUOUS
-                                    .matcher(topic.substring(id.length() + 1))
-                                    .matches();
+                            && (GENERATED.matcher(name).matches()
+                                    || (!areStoresKnown
+                                            && OF_NAMED_STORE.matcher(name).matches()));
                     (isCertain ? found.own : found.doubtful).add(topic);
                 }
             }

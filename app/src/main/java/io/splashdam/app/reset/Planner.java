@@ -5,6 +5,7 @@ import io.splashdam.shell.CommandFailure;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -89,19 +90,23 @@ final class Planner {
         Set<String> candidates = new TreeSet<>(topics);
         // The topics of the pipeline may have names like those of internal topics.
         candidates.removeIf(topic -> scope.isUsed(topic) && !claims(stage.id()).contains(topic));
-        InternalTopics found = InternalTopics.of(stage.id(), candidates, known, this::claims);
+        boolean hasTopology = namesOfTopology(stage.id()).isPresent();
+        InternalTopics found = InternalTopics.of(stage.id(), hasTopology, candidates, known, this::claims);
         for (String topic : found.doubtful()) {
-            String doubt = "topic " + topic + " may belong to " + stage + " or to another one";
+            String doubt = "topic " + topic + " may belong to " + stage + " or to something else";
             if (request.emptied().contains(topic)) {
                 found.own().add(topic);
-            } else if (!request.kept().contains(topic)
-                    && namesOfTopology(stage.id()).isEmpty()) {
+            } else if (!request.kept().contains(topic) && !hasTopology) {
                 throw CommandFailure.usage(
                         doubt, "name the pipeline file, or add --empty-topic or --keep-topic " + topic);
             } else {
                 plan.notes().add(doubt + "; it is kept unless you add --empty-topic " + topic);
             }
         }
+        // The user may know better if only the name says that a topic is internal.
+        found.own()
+                .removeIf(topic ->
+                        request.kept().contains(topic) && !claims(stage.id()).contains(topic));
         for (String topic : found.own()) {
             if (request.kept().contains(topic)) {
                 throw CommandFailure.usage(
@@ -126,11 +131,18 @@ final class Planner {
             Set<String> own = new HashSet<>(interrupted.deleted().getOrDefault(id, Set.of()));
             namesOfTopology(id).ifPresent(own::addAll);
             if (topics.contains(id + InternalTopics.DEFINITIONS)) {
-                cluster.values(id + InternalTopics.DEFINITIONS).keySet().stream()
-                        // The keys are stores, and repartition topics that were given up.
-                        .map(key -> id + "-" + key)
-                        .forEach(name -> own.add(
-                                InternalTopics.isRepartition(id, name) ? name : name + InternalTopics.CHANGELOG));
+                own.add(id + InternalTopics.DEFINITIONS);
+                // The keys are stores, and repartition topics that were given up.
+                for (String key :
+                        cluster.values(id + InternalTopics.DEFINITIONS).keySet()) {
+                    String name = id + "-" + key;
+                    own.addAll(
+                            InternalTopics.isRepartition(id, name)
+                                    ? List.of(name)
+                                    : List.of(
+                                            name + InternalTopics.CHANGELOG,
+                                            name + "-expiry" + InternalTopics.CHANGELOG));
+                }
             }
             cluster.topicsReadBy(id).stream()
                     .filter(topic -> InternalTopics.isRepartition(id, topic) && !scope.isUsed(topic))

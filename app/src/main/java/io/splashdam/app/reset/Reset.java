@@ -136,7 +136,13 @@ final class Reset {
         try {
             // An instance may have started before it could see the marker.
             awaitStopped(0);
-            cluster.fence(id -> scope.reset().stream().anyMatch(stage -> isTransactionOf(stage, id)));
+            List<String> known = Stream.concat(
+                            cluster.groups().stream().map(GroupListing::groupId),
+                            stages.stream()
+                                    .filter(stage -> stage.application() != null)
+                                    .map(Stage::id))
+                    .toList();
+            cluster.fence(id -> scope.reset().stream().anyMatch(stage -> isTransactionOf(stage, id, known)));
             Set<String> deleted = new TreeSet<>(plan.journal().emptied().keySet());
             plan.journal().deleted().values().forEach(deleted::addAll);
             cluster.delete(deleted);
@@ -151,15 +157,15 @@ final class Reset {
         }
     }
 
-    private boolean isTransactionOf(Stage stage, String transactionalId) {
+    /** @param known the ids of all applications and groups */
+    private boolean isTransactionOf(Stage stage, String transactionalId, List<String> known) {
         return stage.application() == null
                 ? transactionalId.equals(work(stage))
                 : transactionalId.matches(Pattern.quote(stage.id()) + THREAD)
                         // Thread 0 of the application a-1 and thread 1-0 of a have the same id.
-                        && scope.unaffected().stream()
-                                .noneMatch(other -> other.application() != null
-                                        && other.id().length() > stage.id().length()
-                                        && transactionalId.startsWith(other.id() + "-"));
+                        && known.stream()
+                                .noneMatch(other -> other.length() > stage.id().length()
+                                        && transactionalId.startsWith(other + "-"));
     }
 
     /** Returns the name under which a stage takes part in elections. It is the transactional id of a connector. */

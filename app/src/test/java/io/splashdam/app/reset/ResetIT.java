@@ -37,9 +37,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
@@ -244,6 +246,28 @@ class ResetIT {
             assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
             producer.close(Duration.ZERO);
             assertThat(run()).isEqualTo(ONCE);
+        }
+    }
+
+    @Test
+    void topicsAndTransactionsThatOnlyResembleThoseOfAnApplicationAreLeftAlone() throws Exception {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            String bootstrap = splashdam.listen(0);
+            place = "--bootstrap " + bootstrap + " --set state.dir=" + temp.resolve("none");
+            splashdam.client().createTopic("p-db-changelog", 1, Map.of());
+            Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "transactional.id", "p-2-0");
+            try (var admin = Admin.create(config);
+                    var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+                var offsets = Map.of(new TopicPartition("p-db-changelog", 0), new OffsetAndMetadata(0));
+                admin.alterConsumerGroupOffsets("p-2", offsets).all().get();
+                producer.initTransactions();
+
+                assertThat(ok("reset FILE --execute").out()).contains("p-db-changelog may belong to");
+
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("p-db-changelog", "key", "value"));
+                producer.commitTransaction();
+            }
         }
     }
 

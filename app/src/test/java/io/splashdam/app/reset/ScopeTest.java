@@ -51,6 +51,7 @@ class ScopeTest {
     void anApplicationDoesNotClaimTheTopicsOfOneWithALongerOrShorterId() {
         Set<String> topics = Set.of(
                 "a-x-changelog",
+                "a-watermarks-d25-changelog",
                 "a-KSTREAM-MAP-0000000001-repartition",
                 "a-store-definitions",
                 "a-b-own-changelog",
@@ -62,19 +63,31 @@ class ScopeTest {
         Map<String, Set<String>> claims = Map.of("a", Set.of("a-b-own-changelog"), "a-b", Set.of("a-b-x-changelog"));
 
         InternalTopics shorter =
-                InternalTopics.of("a", topics, claims.keySet(), id -> claims.getOrDefault(id, Set.of()));
+                InternalTopics.of("a", false, topics, claims.keySet(), id -> claims.getOrDefault(id, Set.of()));
         InternalTopics longer =
-                InternalTopics.of("a-b", topics, claims.keySet(), id -> claims.getOrDefault(id, Set.of()));
+                InternalTopics.of("a-b", false, topics, claims.keySet(), id -> claims.getOrDefault(id, Set.of()));
 
         assertThat(shorter.own())
                 .containsExactlyInAnyOrder(
-                        "a-x-changelog",
+                        "a-watermarks-d25-changelog",
                         "a-KSTREAM-MAP-0000000001-repartition",
                         "a-store-definitions",
                         "a-b-own-changelog");
-        assertThat(shorter.doubtful()).containsExactly("a-b-y-changelog", "a-c-x-changelog");
+        assertThat(shorter.doubtful()).containsExactly("a-b-y-changelog", "a-c-x-changelog", "a-x-changelog");
         assertThat(longer.own()).containsExactly("a-b-store-definitions", "a-b-x-changelog");
         assertThat(longer.doubtful()).containsExactly("a-b-y-changelog");
+    }
+
+    @Test
+    void aChangelogIsClaimedByItsNameOnlyIfTheStoresAreUnknown() {
+        Set<String> topics = Set.of("orders-db-changelog");
+
+        assertThat(InternalTopics.of("orders", false, topics, Set.of(), id -> Set.of())
+                        .own())
+                .isEqualTo(topics);
+        assertThat(InternalTopics.of("orders", true, topics, Set.of(), id -> Set.of())
+                        .doubtful())
+                .isEqualTo(topics);
     }
 
     private static Stage application(String id, String input, String output) {

@@ -37,6 +37,11 @@ public final class ProcessorWrapping {
             // The results of asynchronous calls are forwarded outside of the wrapper's calls.
             return operator instanceof DeferringOperator ? operator : new WrappedOperator(context, operator, wrapper);
         }
+
+        @Override
+        public boolean isTableSource() {
+            return plain.isTableSource();
+        }
     }
 
     /** Creates the wrapping of one topology. {@code wrapper} is null if it has none. */
