@@ -18,7 +18,7 @@ import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.stores.StoreViews;
 import io.splashdam.streams.engine.stores.TableFormats;
 import io.splashdam.streams.engine.task.DefaultSerdes;
-import io.splashdam.streams.engine.task.TaskBuilder;
+import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.testing.MemoryLog;
 import io.splashdam.streams.engine.testing.PatternSources;
 import io.splashdam.streams.engine.testing.StoredRecord;
@@ -227,7 +227,7 @@ public class TopologyTestDriver implements Closeable {
         this.defaultExtractor = defaultExtractor;
         this.serdes = config.serdes();
         this.nowMs = initialMs;
-        TaskBuilder.check(topology, serdes, !isOneTask);
+        RequiredSerdes.check(topology, serdes, !isOneTask);
         log.onCommitted(this::onWritten);
         // In the driver of Kafka Streams, global stores skip unreadable records regardless of the settings.
         ExceptionHandlers ofGlobals = topology.globals().isEmpty()

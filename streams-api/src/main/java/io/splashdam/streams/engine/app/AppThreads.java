@@ -25,15 +25,12 @@ import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -113,11 +110,12 @@ public final class AppThreads {
      */
     void prepare() {
         deleteOutdatedStores();
-        boolean isInGroup = isInGroup();
+        boolean isInGroup = context.isInGroup(topology);
         if (config.isOn("create.missing.topics")) {
             StartChecks.createMissingTopics(topology, config, logClient);
         }
-        ChangeCheck changes = compare(Map.of());
+        topology = StartChecks.resolveTopics(topology, context, Map.of());
+        ChangeCheck changes = new ChangeCheck(topology, config, logClient);
         changes.verify();
         StateDirectory opened = Objects.requireNonNull(directory);
         AppStores openStores = openStores(opened);
@@ -152,44 +150,14 @@ public final class AppThreads {
     /** Implements {@link Lifecycle#check}. Must be called after {@link #open}, instead of {@link #prepare}. */
     void check(Map<String, Integer> planned) {
         deleteOutdatedStores();
-        compare(planned).verify();
+        new ChangeCheck(StartChecks.resolveTopics(topology, context, planned), config, logClient).verify();
         expectSameExchange(Objects.requireNonNull(directory));
-    }
-
-    /** Checks the topics, and compares the topology with the state in the log. This needs no state directory. */
-    ChangeCheck compare(Map<String, Integer> planned) {
-        resolveTopics(planned);
-        return new ChangeCheck(topology, config, logClient);
     }
 
     /** Deletes stores that are from another log or older than a reset. Fails if a reset has not finished. */
     private void deleteOutdatedStores() {
         String generation = ResetMarker.generation(logClient, config.applicationId());
         Objects.requireNonNull(directory).deleteStoresOfOtherLog(logClient.logId() + generation);
-    }
-
-    /** A topology that has only global stores needs neither a group nor stream threads. */
-    private boolean isInGroup() {
-        return exchange() == Exchange.TOPIC
-                && logClient.hasGroups()
-                && !topology.subTopologies().isEmpty();
-    }
-
-    /**
-     * Finds the topics of patterns, and checks that the topology can run on the topics.
-     *
-     * @param planned the numbers of partitions of topics that count as existing
-     */
-    private void resolveTopics(Map<String, Integer> planned) {
-        Supplier<Set<String>> topics = () -> Stream.concat(logClient.topics().stream(), planned.keySet().stream())
-                .collect(Collectors.toSet());
-        topology = isInGroup()
-                ? FoundSources.soFar(topology, config, topics)
-                : FoundSources.of(topology, config.applicationId(), config.timestampExtractor(), topics);
-        Map<String, Integer> partitionCounts = new HashMap<>(planned);
-        // Planning reports missing sources and partitions that do not match.
-        TaskPlan.of(topology, topic -> partitionCounts.computeIfAbsent(topic, logClient::partitionCount), exchange());
-        StartChecks.run(topology, config, logClient, planned.keySet());
     }
 
     private AppStores openStores(StateDirectory opened) {

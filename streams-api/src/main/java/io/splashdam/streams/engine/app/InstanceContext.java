@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.UUID;
@@ -83,6 +84,13 @@ public record InstanceContext(
 
     Exchange exchange() {
         return settings.exchange(logClient);
+    }
+
+    /** A topology that has only global stores needs neither a group nor stream threads. */
+    boolean isInGroup(ProcessorTopology topology) {
+        return exchange() == Exchange.TOPIC
+                && logClient.hasGroups()
+                && !topology.subTopologies().isEmpty();
     }
 
     StreamThread thread(int number, Supplier<ThreadTasks> tasks, StreamThread.Listener listener) {

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.app;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.metrics.ThreadState;
@@ -15,7 +16,7 @@ import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.StateDirectory;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.stores.TableFormats;
-import io.splashdam.streams.engine.task.TaskBuilder;
+import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.MissingSourceTopicException;
 import io.splashdam.streams.errors.StreamsException;
@@ -131,7 +132,7 @@ public final class Lifecycle {
      */
     public synchronized void check(Map<String, Integer> planned) {
         expectCreated();
-        TaskBuilder.check(topology, context.settings().serdes(), context.exchange() == Exchange.LOCAL);
+        RequiredSerdes.check(topology, context.settings().serdes(), context.exchange() == Exchange.LOCAL);
         AppThreads opened = open();
         try {
             opened.check(planned);
@@ -146,8 +147,8 @@ public final class Lifecycle {
      * @param planned as in {@link #check}
      */
     public StatePlan plan(Map<String, Integer> planned) {
-        return new AppThreads(topology, context, new ThreadEvents(), restoreListener, server, stuck)
-                .compare(planned)
+        return new ChangeCheck(
+                        StartChecks.resolveTopics(topology, context, planned), context.settings(), context.logClient())
                 .plan();
     }
 
@@ -163,7 +164,7 @@ public final class Lifecycle {
 
     private synchronized void startNow() {
         expectCreated();
-        TaskBuilder.check(topology, context.settings().serdes(), context.exchange() == Exchange.LOCAL);
+        RequiredSerdes.check(topology, context.settings().serdes(), context.exchange() == Exchange.LOCAL);
         ApplicationHost console = context.logClient().host() instanceof ApplicationHost host ? host : null;
         advertise(console == null ? "" : console.advertisedAddress());
         AppThreads opened = open();

@@ -5,16 +5,21 @@ import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.TopologyException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,12 +33,33 @@ public final class StartChecks {
     private StartChecks() {}
 
     /**
-     * Checks that the output topics exist and that the names of the changelogs are not too long.
+     * Checks that a topology can run on the topics of the log, and returns it with the topics of its patterns.
      *
-     * @param planned topics that count as existing
+     * @param planned the numbers of partitions of topics that count as existing
      * @throws StartFailure if a check fails; the message explains what to do
      */
-    static void run(ProcessorTopology topology, AppSettings config, LogClient logClient, Set<String> planned) {
+    static ProcessorTopology resolveTopics(
+            ProcessorTopology declared, InstanceContext context, Map<String, Integer> planned) {
+        AppSettings config = context.settings();
+        LogClient logClient = context.logClient();
+        Supplier<Set<String>> topics = () -> Stream.concat(logClient.topics().stream(), planned.keySet().stream())
+                .collect(Collectors.toSet());
+        ProcessorTopology topology = context.isInGroup(declared)
+                ? FoundSources.soFar(declared, config, topics)
+                : FoundSources.of(declared, config.applicationId(), config.timestampExtractor(), topics);
+        Map<String, Integer> partitionCounts = new HashMap<>(planned);
+        // Planning reports missing sources and partitions that do not match.
+        TaskPlan.of(
+                topology,
+                topic -> partitionCounts.computeIfAbsent(topic, logClient::partitionCount),
+                context.exchange());
+        checkOutputs(topology, config, logClient, planned.keySet());
+        return topology;
+    }
+
+    /** Checks that the output topics exist and that the names of the changelogs are not too long. */
+    private static void checkOutputs(
+            ProcessorTopology topology, AppSettings config, LogClient logClient, Set<String> planned) {
         checkDeadLetters(config, logClient, planned);
         for (SubTopology part : topology.subTopologies()) {
             for (SinkNode sink : part.sinks()) {

@@ -36,7 +36,6 @@ import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TaskId;
 import java.io.File;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,52 +116,6 @@ public final class TaskBuilder {
         this.topology = topology;
         this.part = part;
         this.environment = environment;
-    }
-
-    /**
-     * Checks that every source, sink and store has serdes. Called before anything is opened.
-     *
-     * @throws TopologyException if a serde is missing
-     */
-    public static void check(ProcessorTopology topology, DefaultSerdes serdes) {
-        check(topology, serdes, true);
-    }
-
-    /**
-     * Checks that every source, sink and store has serdes.
-     *
-     * @param isLocal true if records are repartitioned in memory, so that values that are never read need no serde
-     */
-    public static void check(ProcessorTopology topology, DefaultSerdes serdes, boolean isLocal) {
-        List<SubTopology> all = new ArrayList<>(topology.subTopologies());
-        all.addAll(topology.globals());
-        for (SubTopology part : all) {
-            for (SourceNode source : part.sources()) {
-                serdes.key(user(topology, source.name()), source.keySerde());
-                if (!isLocal || !source.topics().stream().allMatch(topic -> isValueless(topology, topic))) {
-                    serdes.value(user(topology, source.name()), source.valueSerde());
-                }
-            }
-            for (StoreSpec store : part.stores()) {
-                serdes.key(
-                        "store " + topology.storeLabel(store.name()),
-                        topology.storeSerdes(store.name()).key());
-                serdes.value(
-                        "store " + topology.storeLabel(store.name()),
-                        topology.storeSerdes(store.name()).value());
-            }
-            for (SinkNode sink : part.sinks()) {
-                serdes.key(user(topology, sink.name()), sink.keySerde());
-                if (!isLocal || !isValueless(topology, sink.topic())) {
-                    serdes.value(user(topology, sink.name()), sink.valueSerde());
-                }
-            }
-        }
-    }
-
-    /** Names a node that needs a serde. */
-    private static String user(ProcessorTopology topology, String node) {
-        return "operator " + topology.nodeLabel(node);
     }
 
     /**
@@ -293,10 +246,11 @@ public final class TaskBuilder {
     private RecordFormat format(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
         DefaultSerdes serdes = environment.serdes();
         return new RecordFormat(
-                Codecs.forTopic(serdes.key(user(topology, node), keySerde), topicInLog(topic)),
-                environment.localPartitions() != null && isValueless(topology, topic)
+                Codecs.forTopic(serdes.key(RequiredSerdes.user(topology, node), keySerde), topicInLog(topic)),
+                environment.localPartitions() != null && RequiredSerdes.isValueless(topology, topic)
                         ? OmittedValueSerde.INSTANCE
-                        : Codecs.forTopic(serdes.value(user(topology, node), valueSerde), topicInLog(topic)),
+                        : Codecs.forTopic(
+                                serdes.value(RequiredSerdes.user(topology, node), valueSerde), topicInLog(topic)),
                 topology.hasChangeValues(topic));
     }
 
@@ -321,8 +275,8 @@ public final class TaskBuilder {
     private Operator sink(SinkNode sink) {
         DefaultSerdes serdes = environment.serdes();
         if (sink.topicExtractor() instanceof RowTopicExtractor topics) {
-            Serde<?> keySerde = serdes.outputKey(user(topology, sink.name()), sink.keySerde());
-            Serde<?> valueSerde = serdes.outputValue(user(topology, sink.name()), sink.valueSerde());
+            Serde<?> keySerde = serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde());
+            Serde<?> valueSerde = serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde());
             return new DynamicTopicSink(topics, topic -> {
                 RecordFormat format = format(sink.name(), topic, keySerde, valueSerde);
                 return new TopicSink(sink, topic, environment.outputs().topic(topic), format, policy, partition);
@@ -340,31 +294,9 @@ public final class TaskBuilder {
                 : format(
                         sink.name(),
                         topic,
-                        serdes.outputKey(user(topology, sink.name()), sink.keySerde()),
-                        serdes.outputValue(user(topology, sink.name()), sink.valueSerde()));
+                        serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde()),
+                        serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
         return new TopicSink(sink, topicInLog(topic), target, format, policy, partition);
-    }
-
-    /** Returns true if no operator behind a repartition topic reads values. */
-    private static boolean isValueless(ProcessorTopology topology, String topic) {
-        if (!topology.isRepartition(topic)) {
-            return false;
-        }
-        for (SubTopology part : topology.subTopologies()) {
-            for (SourceNode source : part.sources()) {
-                if (source.topics().contains(topic)
-                        && !part.childrenOf(source.name()).stream().allMatch(TaskBuilder::ignoresValues)) {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-
-    private static boolean ignoresValues(TopologyNode topologyNode) {
-        return topologyNode instanceof ProcessorNode processor
-                && processor.operator() instanceof OperatorFactory factory
-                && factory.ignoresValues();
     }
 
     private final class Context implements OperatorContext {
@@ -512,7 +444,7 @@ public final class TaskBuilder {
         public Codec<?> keyCodec(String store, @Nullable Serde<?> chosen) {
             return Codecs.reporting(
                     Codecs.forStore(
-                            environment.serdes().key(user(topology, node.name()), chosen),
+                            environment.serdes().key(RequiredSerdes.user(topology, node.name()), chosen),
                             topology.storeTopic(applicationId(), store)),
                     topology.storeLabel(store));
         }
@@ -521,7 +453,7 @@ public final class TaskBuilder {
         public Codec<?> valueCodec(String store, @Nullable Serde<?> chosen) {
             return Codecs.reporting(
                     Codecs.forStoreValues(
-                            environment.serdes().value(user(topology, node.name()), chosen),
+                            environment.serdes().value(RequiredSerdes.user(topology, node.name()), chosen),
                             topology.storeTopic(applicationId(), store),
                             topology.hasHeaders(store)),
                     topology.storeLabel(store));
@@ -529,12 +461,12 @@ public final class TaskBuilder {
 
         @Override
         public Serde<?> defaultKeySerde() {
-            return environment.serdes().key(user(topology, node.name()), null);
+            return environment.serdes().key(RequiredSerdes.user(topology, node.name()), null);
         }
 
         @Override
         public Serde<?> defaultValueSerde() {
-            return environment.serdes().value(user(topology, node.name()), null);
+            return environment.serdes().value(RequiredSerdes.user(topology, node.name()), null);
         }
     }
 }

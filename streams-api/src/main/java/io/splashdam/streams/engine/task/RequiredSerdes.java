@@ -1,0 +1,77 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds out which serdes a topology needs. */
+public final class RequiredSerdes {
+    private RequiredSerdes() {}
+
+    /**
+     * Checks that every source, sink and store has serdes.
+     *
+     * @param isLocal true if records are repartitioned in memory, so that values that are never read need no serde
+     */
+    public static void check(ProcessorTopology topology, DefaultSerdes serdes, boolean isLocal) {
+        List<SubTopology> all = new ArrayList<>(topology.subTopologies());
+        all.addAll(topology.globals());
+        for (SubTopology part : all) {
+            for (SourceNode source : part.sources()) {
+                serdes.key(user(topology, source.name()), source.keySerde());
+                if (!isLocal || !source.topics().stream().allMatch(topic -> isValueless(topology, topic))) {
+                    serdes.value(user(topology, source.name()), source.valueSerde());
+                }
+            }
+            for (StoreSpec store : part.stores()) {
+                serdes.key(
+                        "store " + topology.storeLabel(store.name()),
+                        topology.storeSerdes(store.name()).key());
+                serdes.value(
+                        "store " + topology.storeLabel(store.name()),
+                        topology.storeSerdes(store.name()).value());
+            }
+            for (SinkNode sink : part.sinks()) {
+                serdes.key(user(topology, sink.name()), sink.keySerde());
+                if (!isLocal || !isValueless(topology, sink.topic())) {
+                    serdes.value(user(topology, sink.name()), sink.valueSerde());
+                }
+            }
+        }
+    }
+
+    /** Names a node that needs a serde. */
+    /** Returns how the message about a missing serde names a node. */
+    static String user(ProcessorTopology topology, String node) {
+        return "operator " + topology.nodeLabel(node);
+    }
+
+    /** Returns true if no operator behind a repartition topic reads values. */
+    static boolean isValueless(ProcessorTopology topology, String topic) {
+        if (!topology.isRepartition(topic)) {
+            return false;
+        }
+        for (SubTopology part : topology.subTopologies()) {
+            for (SourceNode source : part.sources()) {
+                if (source.topics().contains(topic)
+                        && !part.childrenOf(source.name()).stream().allMatch(RequiredSerdes::ignoresValues)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean ignoresValues(TopologyNode topologyNode) {
+        return topologyNode instanceof ProcessorNode processor
+                && processor.operator() instanceof OperatorFactory factory
+                && factory.ignoresValues();
+    }
+}
