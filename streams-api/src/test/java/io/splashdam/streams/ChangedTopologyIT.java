@@ -458,6 +458,38 @@ class ChangedTopologyIT {
     }
 
     @Test
+    void serdeWithAnotherFormatCannotBeConfirmed() throws Exception {
+        run(1, totals(Serdes.Long(), 1L));
+
+        assertThat(refusal(totals(Serdes.Double(), 1.0))).contains("a new name").doesNotContain("state.changes.accept");
+    }
+
+    @Test
+    void storeThatGetsAChangelogIsSaidToLoseItsData() throws Exception {
+        run(
+                1,
+                builder -> filtered(builder, 0)
+                        .groupByKey()
+                        .count(Materialized.<String, Long, StateStore>as("counts")
+                                .withLoggingDisabled()),
+                "default.dsl.store",
+                "rocksDB");
+        Consumer<StreamsBuilder> logged = builder -> count(filtered(builder, 0), "count", "counts");
+        String refusal = refusal(logged, "default.dsl.store", "rocksDB");
+
+        run(
+                1,
+                logged,
+                "default.dsl.store",
+                "rocksDB",
+                "state.changes.accept",
+                proposed("state.changes.accept", refusal));
+
+        assertThat(results).containsEntry("count", 1L);
+        assertThat(refusal).contains("would lose the data in its local files");
+    }
+
+    @Test
     void generatedNamesCanBeForbiddenInTheSettingsOfTheApplication() {
         assertThatThrownBy(() ->
                         rig.start(mode, statistics(0, List.of()), "ensure.explicit.internal.resource.naming", true))

@@ -67,9 +67,12 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
     }
 
     private StateChange ofChangedStore(DeclaredState.Store store, StoreDefinition before, List<String> changes) {
+        String consequence = store.definition().losesFilesOf(before)
+                ? "would lose the data in its local files"
+                : "has data of another definition";
         String problem = changes.isEmpty()
                 ? "would continue with the data of a store that was given up earlier"
-                : "has data of another definition: it has changed its " + String.join(", and its ", changes);
+                : consequence + ": it has changed its " + String.join(", and its ", changes);
         // The hash limits the confirmation to this change, so that it does no harm if it stays in the settings.
         String confirmation = "%s@%04x".formatted(store.name(), problem.hashCode() & 0xffff);
         boolean isUsable = !before.isKnown() || store.definition().hasStructureOf(before);

@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the state that a topology has. Global stores, watermarks and the indexes of expiring entries are left out,
@@ -136,8 +135,16 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         fields.put(
                 StoreDefinition.KIND,
                 serdes.isBuffer() ? StoreDefinition.BUFFER : spec.type() instanceof StoreTypes.Built ? "custom" : kind);
-        fields.put(StoreDefinition.KEYS, identity(serdes.key() != null ? serdes.key() : defaults.key()));
-        fields.put(StoreDefinition.VALUES, identity(serdes.value() != null ? serdes.value() : defaults.value()));
+        Serde<?> keys = serdes.key() != null ? serdes.key() : defaults.key();
+        if (keys != null) {
+            fields.put(StoreDefinition.KEYS, Codecs.identity(keys));
+            fields.put(StoreDefinition.KEY_FORMAT, Objects.toString(Codecs.format(keys), ""));
+        }
+        Serde<?> values = serdes.value() != null ? serdes.value() : defaults.value();
+        if (values != null) {
+            fields.put(StoreDefinition.VALUES, Codecs.identity(values));
+            fields.put(StoreDefinition.VALUE_FORMAT, Objects.toString(Codecs.format(values), ""));
+        }
         fields.put(StoreDefinition.WINDOWS, serdes.windows());
         fields.put(
                 StoreDefinition.WINDOW_SIZE, serdes.windowSizeMs() == 0 ? "" : String.valueOf(serdes.windowSizeMs()));
@@ -148,10 +155,6 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         ? StoreDefinition.OWN
                         : spec.isLogged() ? StoreDefinition.INPUT : StoreDefinition.NONE);
         return fields;
-    }
-
-    private static String identity(@Nullable Serde<?> serde) {
-        return serde == null ? "" : Codecs.identity(serde);
     }
 
     private static Stream<String> topics(List<SourceNode> sources) {

@@ -31,6 +31,11 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The class of the serde of the values. */
     public static final String VALUES = "values";
 
+    /** The formats of standard serdes, such as long. Another format cannot read their bytes. */
+    static final String KEY_FORMAT = "key.format";
+
+    static final String VALUE_FORMAT = "value.format";
+
     /** Present if the topology no longer has the store. */
     public static final String GIVEN_UP = "given.up";
 
@@ -107,7 +112,7 @@ public record StoreDefinition(Map<String, String> fields) {
                 .toList();
     }
 
-    /** Returns true if the entries have the keys that {@code stored} has, and these stand for the same windows. */
+    /** Returns true if the entries of {@code stored} may be readable, and their keys stand for the same windows. */
     boolean hasStructureOf(StoreDefinition stored) {
         // Sessions and the records of a join are stored with their own times, whatever the windows are.
         boolean isOfRecords = get(WINDOW_SIZE).isEmpty()
@@ -115,7 +120,15 @@ public record StoreDefinition(Map<String, String> fields) {
                 || stored.get(WINDOWS).isEmpty();
         return get(KIND).equals(stored.get(KIND))
                 && get(WINDOW_SIZE).equals(stored.get(WINDOW_SIZE))
-                && (isOfRecords || get(WINDOWS).equals(stored.get(WINDOWS)));
+                && (isOfRecords || get(WINDOWS).equals(stored.get(WINDOWS)))
+                && Stream.of(KEY_FORMAT, VALUE_FORMAT)
+                        .filter(field -> fields.containsKey(field) && stored.fields.containsKey(field))
+                        .allMatch(field -> get(field).equals(stored.get(field)));
+    }
+
+    /** Returns true if {@code stored} has its entries only in files that this store does not use. */
+    boolean losesFilesOf(StoreDefinition stored) {
+        return stored.get(CHANGELOG).equals(NONE) && !get(SUB_TOPOLOGY).equals(stored.get(SUB_TOPOLOGY));
     }
 
     /**
