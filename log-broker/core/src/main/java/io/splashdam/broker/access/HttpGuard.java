@@ -41,7 +41,7 @@ public record HttpGuard(
         }
         if (loopbackName != null && host != null && !isOwnName(host)) {
             return new Refusal(
-                    FORBIDDEN, "This endpoint listens on loopback; use localhost or an IP address as its host");
+                    FORBIDDEN, "This endpoint is only for its own machine; use localhost or an IP address as its host");
         }
         if (!users.isSecured()) {
             return null;

@@ -51,32 +51,31 @@ public final class Pages {
         boolean isNamed = path.size() > 1 && path.get(0).equals(APPLICATIONS);
         List<ApplicationPages> owners = isNamed ? named(path.get(1)) : owners(path);
         if (owners.size() != 1) {
-            Page refusal = refusal(request, site.monitors(), site.permission());
+            Page refusal = refusal(request, new HttpGuard(site.monitors(), site.permission(), loopbackName));
             return refusal != null ? refusal : ofSite(request, owners);
         }
         ApplicationPages owner = owners.get(0);
-        Page refusal = refusal(request, owner.readers(), "READ on the application's group");
         // A console may have been opened to the network only for probes and metrics.
-        if (refusal == null
-                && site.isConsole()
-                && !owner.readers().isSecured()
-                && !request.peer().isLoopbackAddress()) {
+        boolean isLocalOnly = site.isConsole() && !owner.readers().isSecured();
+        if (isLocalOnly && !request.peer().isLoopbackAddress()) {
             return Page.error(
                     Page.FORBIDDEN,
                     "Without logins, the console shows applications only on its own machine. Use run --http or StateServer");
         }
+        // A browser on this machine would otherwise pass the stores on to a web site (DNS rebinding).
+        String host = isLocalOnly && loopbackName == null ? "localhost" : loopbackName;
+        Page refusal = refusal(request, new HttpGuard(owner.readers(), "READ on the application's group", host));
         return refusal != null ? refusal : owner.page(path.subList(isNamed ? 2 : 0, path.size()), request);
     }
 
     /** Probes check no login. They hide their details from other web sites, and if needed from other machines. */
     private boolean maySeeDetails(Request request) {
         return (request.peer().isLoopbackAddress() || !site.monitors().isSecured())
-                && refusal(request, HttpUsers.EVERYONE, "") == null;
+                && refusal(request, new HttpGuard(HttpUsers.EVERYONE, "", loopbackName)) == null;
     }
 
-    private @Nullable Page refusal(Request request, HttpUsers users, String permission) {
-        HttpGuard.Refusal refusal = new HttpGuard(users, permission, loopbackName)
-                .check(request.headers(), request.peer(), request.isTls());
+    private static @Nullable Page refusal(Request request, HttpGuard guard) {
+        HttpGuard.Refusal refusal = guard.check(request.headers(), request.peer(), request.isTls());
         return refusal == null ? null : Page.error(refusal.status(), refusal.message());
     }
 
