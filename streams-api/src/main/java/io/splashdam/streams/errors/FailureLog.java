@@ -1,5 +1,6 @@
 package io.splashdam.streams.errors;
 
+import java.util.stream.Stream;
 import java.time.InstantSource;
 import org.slf4j.Logger;
 
@@ -9,8 +10,8 @@ final class FailureLog {
 
     private final Logger log;
     private final InstantSource clock;
-    private long saidMs = Long.MIN_VALUE;
-    private long unsaid;
+    private long loggedMs = Long.MIN_VALUE;
+    private long unlogged;
 
     FailureLog(Logger log) {
         this(log, InstantSource.system());
@@ -23,21 +24,38 @@ final class FailureLog {
 
     void skipped(String what, ErrorHandlerContext context, Exception exception) {
         long others = othersIfDue();
-        if (others >= 0) {
-            log.warn("Skipped a record that {}: {} ({} more since the last line)", what, context, others, exception);
+        if (others < 0) {
+            return;
         }
+        String more = others == 0 ? "" : " (" + others + " more since the last line)";
+        log.warn("Skipped a record that {}: {}{}: {}", what, context, more, line(exception));
+        log.debug("The stack of this exception", exception);
+    }
+
+    /** Describes an exception with its place outside of the JDK, and with its cause unless the message repeats it. */
+    static String line(Exception exception) {
+        String text = exception.toString();
+        String place = Stream.of(exception.getStackTrace())
+                .filter(frame -> frame.getModuleName() == null && frame.getLineNumber() > 0)
+                .findFirst()
+                .map(frame -> " (at " + frame.getFileName() + ":" + frame.getLineNumber() + ")")
+                .orElse("");
+        Throwable cause = exception.getCause();
+        String reason = cause == null ? "" : cause.toString().lines().findFirst().orElse("");
+        boolean isRepeated = text.contains(reason.replaceFirst("^[^ ]*: ", ""));
+        return text.replaceAll("\\s*\\R\\s*", " ") + place + (isRepeated ? "" : ", caused by " + reason);
     }
 
     /** Returns the number of failures since the last line, or -1 if it is too early for another one. */
     synchronized long othersIfDue() {
         long nowMs = clock.millis();
-        if (saidMs != Long.MIN_VALUE && nowMs - saidMs < LINE_EVERY_MS && nowMs >= saidMs) {
-            unsaid++;
+        if (loggedMs != Long.MIN_VALUE && nowMs - loggedMs < LINE_EVERY_MS && nowMs >= loggedMs) {
+            unlogged++;
             return -1;
         }
-        saidMs = nowMs;
-        long others = unsaid;
-        unsaid = 0;
+        loggedMs = nowMs;
+        long others = unlogged;
+        unlogged = 0;
         return others;
     }
 }

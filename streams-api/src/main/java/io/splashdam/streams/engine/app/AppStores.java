@@ -97,12 +97,14 @@ final class AppStores implements StoreOpener {
         if (!(outcome.plan() instanceof RestorePlan.Complete)) {
             restoreListener.onRestoreEnd(KafkaPartitions.of(changelog(task, store)), store, outcome.records());
         }
-        log.info(
-                "Application {}, task {}: store {} is up to date after restoring {} records",
-                config.applicationId(),
-                task,
-                store,
-                outcome.records());
+        if (outcome.records() > 0) {
+            log.info(
+                    "Application {}, task {}: store {} is up to date after restoring {} records",
+                    config.applicationId(),
+                    task,
+                    store,
+                    outcome.records());
+        }
     }
 
     @Override
