@@ -112,7 +112,8 @@ final class ApplicationMetrics {
         if (timeMs >= 0) {
             page.gauge(
                             "splashdam_task_stream_time_seconds",
-                            "The watermark of the task if it has one, or else its stream time, in seconds since 1970.")
+                            "The time that closes windows, in seconds since 1970: the watermark, or else the lowest"
+ + " stream time of the operators with windows, or else that of the task.")
                     .addDetail(timeMs / MS_PER_SECOND, labels("task", task.id()));
         }
         // A store that the application implements could block, and need not be thread-safe.

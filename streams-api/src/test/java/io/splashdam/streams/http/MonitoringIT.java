@@ -3,6 +3,7 @@ package io.splashdam.streams.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.streams.kstream.TimeWindows;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -102,6 +103,25 @@ class MonitoringIT {
         one.close();
         assertThat(get("/ready", 200)).doesNotContain("\"one\"");
         assertThat(get("/metrics", 200)).doesNotContain("application=\"one\"");
+    }
+
+    @Test
+    void streamTimeIsThatOfTheWindows() throws Exception {
+        write("in", "a");
+        try (var writer = TopicWriter.of(splashdam, "global", Serdes.String(), Serdes.String())) {
+            writer.write("a", "a row with a later timestamp", 9_000_000);
+        }
+        StreamsBuilder builder = new StreamsBuilder();
+        var words = builder.stream("in");
+        words.groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
+                .count();
+        words.join(builder.table("global"), (word, row) -> word);
+
+        caughtUp("app", builder);
+
+        assertThat(metric("splashdam_task_stream_time_seconds{application=\"app\",task=\"0_0\"} "))
+                .isEqualTo(0.001);
     }
 
     @Test

@@ -125,7 +125,7 @@ public final class TaskMeter {
         return stores;
     }
 
-    /** Returns the stream time or the watermark of the task. It is negative before the first record. */
+    /** Returns the time that closes the windows of the task. It is negative before the first record. */
     public long streamTimeMs() {
         return streamTimeMs.getAsLong();
     }

@@ -17,12 +17,15 @@ public final class OperatorTimes {
     public static final String PREFIX = "~";
 
     private final Map<String, Time> times = new HashMap<>();
+    private volatile boolean hasTimes;
+    private volatile long earliestMs = TaskProgress.NONE;
 
     private record Time(LongSupplier read, LongConsumer resume) {}
 
     OperatorTimes() {}
 
     void keep(String name, LongSupplier read, LongConsumer resume) {
+        hasTimes = true;
         // The metadata is limited to 4 KiB, and generated names are long.
         String entry = PREFIX + Integer.toUnsignedString(name.hashCode(), Character.MAX_RADIX);
         if (times.putIfAbsent(entry, new Time(read, resume)) != null) {
@@ -36,16 +39,33 @@ public final class OperatorTimes {
         Time time = times.get(entry);
         if (time != null) {
             time.resume().accept(timeMs);
+            earliestMs = earlier(earliestMs, timeMs);
         }
     }
 
     /** Adds an entry for each operator that has a time. The names of the entries begin with {@code owner}. */
     public void addTo(Map<String, Long> entries, String owner) {
-        times.forEach((entry, time) -> {
-            long timeMs = time.read().getAsLong();
+        long earliest = TaskProgress.NONE;
+        for (Map.Entry<String, Time> each : times.entrySet()) {
+            long timeMs = each.getValue().read().getAsLong();
             if (timeMs != TaskProgress.NONE) {
-                entries.put(owner + entry, timeMs);
+                entries.put(owner + each.getKey(), timeMs);
+                earliest = earlier(earliest, timeMs);
             }
-        });
+        }
+        earliestMs = earliest;
+    }
+
+    private static long earlier(long knownMs, long timeMs) {
+        return knownMs == TaskProgress.NONE ? timeMs : Math.min(knownMs, timeMs);
+    }
+
+    /**
+     * Returns the lowest time of the operators at the last commit. May be called by any thread.
+     *
+     * @param ofTaskMs is returned if no operator has a time of its own
+     */
+    public long earliestMs(long ofTaskMs) {
+        return hasTimes ? earliestMs : ofTaskMs;
     }
 }

@@ -103,7 +103,7 @@ public final class TaskBuilder {
         this.meter = new TaskMeter(
                 new TaskId(part.id(), partition).toString(),
                 part.nodes().stream().map(TopologyNode::name).toList(),
-                taskProgress::streamTimeMs);
+                () -> taskProgress.operatorTimes().earliestMs(taskProgress.streamTimeMs()));
         this.policy = new FailurePolicy(
                 new TaskId(part.id(), partition),
                 topology::nodeLabel,
