@@ -161,6 +161,18 @@ class PipelineFileIT {
         assertThat(TestPipelines.results(temp)).hasSize(10);
     }
 
+    @Test
+    void aRenamedApplicationDoesNotWriteItsResultsTwice() throws IOException {
+        TestPipelines.appendMinutes(temp, 0, 1);
+        succeed("a>copy:raw:result");
+
+        assertThat(run("b>copy:raw:result").err()).contains("app.b.application.id=sums-a");
+        assertThat(run("a>copy:raw:result application.id=other").err()).contains("app.a.application.id=sums-a");
+        succeed("b>copy:raw:elsewhere topic.result.partitions=1");
+
+        assertThat(TestPipelines.results(temp)).hasSize(10);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

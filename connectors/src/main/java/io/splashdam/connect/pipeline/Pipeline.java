@@ -87,23 +87,18 @@ public final class Pipeline implements AutoCloseable {
         this.connectors = new ConnectRunner(parts.id(), this.logClient);
     }
 
-    /**
-     * Runs the checks of the topics and of all applications, without creating or starting anything.
-     *
-     * @return the topics that a start would create
-     * @throws RuntimeException as {@link KafkaStreams#start} does
-     */
-    public List<TopicDefinition> check() {
+    /** Runs the checks of the topics and of all applications. Returns the topics that have to be created. */
+    private List<TopicDefinition> check() {
         List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);
         apps.forEach(app -> app.internals().check(partitionCounts(missing)));
-        expectNoAbandonedOffsets();
+        new RenameCheck(parts, logClient).verify();
         return missing;
     }
 
     /** Returns for each application what a start would do with its state. Changes nothing. */
     public List<StatePlan> plans() {
         Map<String, Integer> planned = partitionCounts(TopicPlan.missingTopics(parts, logClient));
-        expectNoAbandonedOffsets();
+        new RenameCheck(parts, logClient).verify();
         return apps.stream().map(app -> app.internals().plan(planned)).toList();
     }
 
@@ -113,44 +108,18 @@ public final class Pipeline implements AutoCloseable {
                 .collect(Collectors.toMap(TopicDefinition::name, topic -> Math.max(1, topic.partitions())));
     }
 
-    /** The only application has the id of the pipeline. If it gets a name, it would process all records again. */
-    private void expectNoAbandonedOffsets() {
-        List<PipelineApplication> all = parts.applications();
-        if (all.isEmpty()
-                || all.stream().anyMatch(each -> each.config().applicationId().equals(parts.id()))) {
-            return;
-        }
-        Set<String> read = new HashSet<>();
-        try {
-            logClient.latestCommittedOffsets(parts.id()).forEach((partition, offset) -> {
-                if (offset > logClient.beginningOffset(partition)) {
-                    read.add(partition.topic());
-                }
-            });
-        } catch (LogAccessFailure e) {
-            // ACLs may deny a group that the pipeline does not use. Other causes also fail the start.
-            log.debug("The offsets of group {} cannot be read", parts.id(), e);
-        }
-        for (PipelineApplication each : all) {
-            String id = each.config().applicationId();
-            if (!Collections.disjoint(read, each.topology().sourceTopics())
-                    && logClient.latestCommittedOffsets(id).isEmpty()) {
-                throw new StartFailure(each + " would start from the beginning as " + id + ", but application "
-                        + parts.id() + " has read its input before; continue with " + each + ".application.id="
-                        + parts.id() + ", or run splashdam reset --application-id " + parts.id());
-            }
-        }
-    }
-
     /**
-     * Runs all {@linkplain #check checks}, creates the missing topics, and starts the applications and the connectors.
+     * Runs all checks, creates the missing topics, and starts the applications and the connectors.
      *
      * @throws RuntimeException as {@link KafkaStreams#start} does
      */
     public void start() {
         check().forEach(topic -> {
             logClient.createTopicIfAbsent(topic.name(), topic.partitions(), topic.settings());
-            log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
+            // An embedded broker logs it itself.
+            if (logClient.host() == null) {
+                log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
+            }
         });
         apps.forEach(KafkaStreams::start);
         parts.connectors().forEach(connector -> connector.start(connectors));

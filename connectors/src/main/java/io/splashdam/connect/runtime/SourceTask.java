@@ -1,5 +1,7 @@
 package io.splashdam.connect.runtime;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceConnector;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * fails.
  */
 final class SourceTask extends ConnectorTask implements SourceOutput {
+    private static final Logger log = LoggerFactory.getLogger(SourceTask.class);
     private static final int RECORD_OVERHEAD_BYTES = 32;
 
     private final String applicationId;
@@ -91,6 +94,14 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         opened.open();
         // Read the offsets after the transaction is open: from then on, no other instance can change them.
         Map<String, String> committed = offsets.read(logClient, this::shouldRun);
+        if (committed.isEmpty() && logClient.hasRecords(topic)) {
+            log.warn(
+                    "Source {} has no position and starts from its beginning, but topic {} is not empty. If the source"
+                            + " or its pipeline was renamed, the topic gets its records twice; in that case run"
+                            + " `splashdam reset --reread-sources`",
+                    name,
+                    topic);
+        }
         topicId = logClient.topicId(topic);
         source = connector.open(offsets.validFor(topic, topicId, committed));
     }

@@ -1,5 +1,8 @@
 package io.splashdam.broker;
 
+import java.util.Set;
+import io.splashdam.broker.coordinator.group.ListGroupsResponse;
+import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
@@ -85,6 +88,12 @@ final class CommittedOffsets implements GroupOffsets {
         CommitRequest request = new CommitRequest(group, -1, "", null, CommitRequest.BROKER_RETENTION, commits);
         return retryWhileLoading(() -> groups.commitOffsets(request), CommittedOffsets::firstError)
                 .thenAccept(response -> throwFirstError(group, response));
+    }
+
+    @Override
+    public CompletableFuture<List<String>> groups() {
+        return retryWhileLoading(() -> groups.admin().listGroups(Set.of(), Set.of()), ListGroupsResponse::error)
+                .thenApply(response -> response.groups().stream().map(ListedGroup::groupId).toList());
     }
 
     @Override

@@ -213,6 +213,11 @@ public final class Embedded implements LogClient {
     }
 
     @Override
+    public List<String> groups() {
+        return client.groupOffsets().groups().join();
+    }
+
+    @Override
     public Map<TopicPartition, Long> committedOffsets(String applicationId) {
         return client.groupOffsets().committed(applicationId).join();
     }

@@ -1,5 +1,6 @@
 package io.splashdam.broker.local;
 
+import java.util.List;
 import io.splashdam.broker.cluster.TopicPartition;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,6 +48,11 @@ public interface GroupOffsets {
      */
     default CompletableFuture<Void> commit(String group, Map<TopicPartition, Long> offsets) {
         return commitWithMetadata(group, Committed.of(offsets, Map.of()));
+    }
+
+    /** Returns the ids of all groups. There are none on a node of a cluster. */
+    default CompletableFuture<List<String>> groups() {
+        return CompletableFuture.completedFuture(List.of());
     }
 
     /**

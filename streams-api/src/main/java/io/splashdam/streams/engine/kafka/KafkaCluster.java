@@ -392,6 +392,11 @@ public final class KafkaCluster implements LogClient {
         return offsets(applicationId, false);
     }
 
+    @Override
+    public List<String> groups() {
+        return admin.groups();
+    }
+
     private Map<TopicPartition, Long> offsets(String applicationId, boolean isStable) {
         Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> found = admin.callOrNull(
                 "reading the offsets of group " + applicationId,

@@ -177,6 +177,13 @@ final class SharedAdminClient {
         return offsets;
     }
 
+    /** Returns the ids of the groups on the brokers that respond. Requires Kafka's clients 4.1 or later. */
+    List<String> groups() {
+        return call("listing groups", client -> client.listGroups().valid()).stream()
+                .map(group -> group.groupId())
+                .toList();
+    }
+
     /** Sends a request without waiting for its result. A failure is only logged. */
     void callAsync(String what, Function<Admin, KafkaFuture<?>> call) {
         call.apply(client()).whenComplete((done, failure) -> {

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
@@ -126,6 +128,11 @@ public interface LogClient {
     /** Opens a partition of a changelog for reading. */
     ChangelogReader changelog(String topic, int partition);
 
+    /** Returns the ids of the groups that this client may describe. */
+    default List<String> groups() {
+        return List.of();
+    }
+
     /**
      * Returns the committed offsets of the group. Waits until no open transaction can change them. A partition without
      * a committed offset is missing in the result.
@@ -173,6 +180,13 @@ public interface LogClient {
 
     /** Returns the offset after the last committed record of a partition. */
     long endOffset(TopicPartition partition);
+
+    /** Returns true if a topic exists and is not empty. Records of aborted transactions count too. */
+    default boolean hasRecords(String topic) {
+        return IntStream.range(0, partitionCount(topic))
+                .mapToObj(number -> new TopicPartition(topic, number))
+                .anyMatch(partition -> endOffset(partition) > beginningOffset(partition));
+    }
 
     /** Returns the log end offsets of the partitions, including records that are not committed yet. */
     default Map<TopicPartition, Long> logEndOffsets(Set<TopicPartition> partitions) {

@@ -1,0 +1,59 @@
+package io.splashdam.connect.pipeline;
+
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Refuses an application that would write all its results again, because it or its pipeline has been renamed. */
+record RenameCheck(PipelineParts parts, LogClient logClient) {
+    private static final Logger log = LoggerFactory.getLogger(RenameCheck.class);
+
+    /** Throws a {@link StartFailure} if an application is new, and seems to have had another id. */
+    void verify() {
+        for (PipelineApplication each : parts.applications()) {
+            String id = each.config().applicationId();
+            if (!logClient.latestCommittedOffsets(id).isEmpty()) {
+                continue;
+            }
+            for (String earlier : possibleIds(each)) {
+                if (hasRead(earlier, each.topology().sourceTopics())) {
+                    String key = id.equals(parts.id()) ? "application.id" : each + ".application.id";
+                    throw new StartFailure(each + " would start from the beginning as " + id + ", but application "
+                            + earlier + " has read its input before; continue with " + key + "=" + earlier
+                            + ", or calculate the results again after `splashdam reset` with the pipeline's file");
+                }
+            }
+        }
+    }
+
+    /** Returns the groups outside of the pipeline whose names the application may have had. */
+    private Set<String> possibleIds(PipelineApplication application) {
+        // This is the id of an application without a name.
+        Set<String> ids = new TreeSet<>(Set.of(parts.id()));
+        // A similar name alone proves nothing, because many applications read the same topic.
+        if (application.choosesTopics() || application.writtenTopics().stream().anyMatch(logClient::hasRecords)) {
+            logClient.groups().stream()
+                    .filter(group -> group.startsWith(parts.id() + "-") || group.endsWith("-" + application.name()))
+                    .forEach(ids::add);
+        }
+        parts.applications().forEach(each -> ids.remove(each.config().applicationId()));
+        parts.connectors().forEach(each -> ids.remove(parts.id() + "-" + each.name()));
+        return ids;
+    }
+
+    private boolean hasRead(String group, Set<String> topics) {
+        try {
+            return logClient.latestCommittedOffsets(group).entrySet().stream()
+                    .anyMatch(offset -> topics.contains(offset.getKey().topic())
+                            && offset.getValue() > logClient.beginningOffset(offset.getKey()));
+        } catch (LogAccessFailure e) {
+            // ACLs may deny a group that the pipeline does not use. Other causes also fail the start.
+            log.debug("The offsets of group {} cannot be read", group, e);
+            return false;
+        }
+    }
+}
