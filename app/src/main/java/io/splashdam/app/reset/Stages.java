@@ -9,7 +9,6 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.ResetMarker;
-import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -101,9 +100,7 @@ final class Stages {
                         .filter(topic -> !topology.isRepartition(topic))
                         .toList();
                 reads.addAll(inputs);
-                if (part.childrenOf(source.name()).stream()
-                        .anyMatch(child -> child instanceof ProcessorNode node
-                                && node.operator().isTableSource())) {
+                if (part.isReadAsTable(source)) {
                     tables.addAll(inputs);
                 }
             }

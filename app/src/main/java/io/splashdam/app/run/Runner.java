@@ -1,5 +1,6 @@
 package io.splashdam.app.run;
 
+import java.util.function.BooleanSupplier;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalException;
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
 final class Runner {
     private static final Logger log = LoggerFactory.getLogger(Runner.class);
     private static final String LOGIN_REQUIRED = "state.server.login.required";
-    private static final long START_CHECK_MS = 5;
+    private static final long START_CHECK_MS = 10;
     private static final long END_CHECK_MS = 20;
     private static final long CHECK_MS = 200;
     private static final long STOP_TIMEOUT_S = 35;
@@ -170,11 +171,13 @@ final class Runner {
         try (pipeline;
                 @Nullable StateServer server = http == null ? null : serve(pipeline, logClient, http)) {
             start(pipeline, parts);
-            if (awaitOpen(pipeline)) {
-                pipeline.release();
+            if (await(pipeline, pipeline::isOpen)) {
                 print("running application.id=" + parts.id() + " " + where + (server == null ? "" : " http=" + server)
                         + " ms=" + (System.nanoTime() - beginNs) / 1_000_000);
-                follow(pipeline, progress);
+                if (await(pipeline, pipeline.loadTables(isEnding)::advance)) {
+                    pipeline.release();
+                    follow(pipeline, progress);
+                }
             }
         }
         throwFailure(pipeline);
@@ -218,10 +221,10 @@ final class Runner {
         }
     }
 
-    /** Waits without a limit, because a restore can take long. The log shows its progress. */
-    private boolean awaitOpen(Pipeline pipeline) throws InterruptedException {
+    /** Waits without a limit, because a restore or a load can take long. Returns false if the pipeline stops. */
+    private boolean await(Pipeline pipeline, BooleanSupplier isDone) throws InterruptedException {
         while (keepsRunning(pipeline, START_CHECK_MS)) {
-            if (pipeline.isOpen()) {
+            if (isDone.getAsBoolean()) {
                 return true;
             }
         }

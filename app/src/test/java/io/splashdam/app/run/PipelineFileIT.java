@@ -2,6 +2,7 @@ package io.splashdam.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import io.splashdam.app.CommandRun;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
@@ -79,6 +80,21 @@ class PipelineFileIT {
         assertThat(changed.err()).contains("does not match its state:\n  store ");
         assertThat(unchanged.exitCode()).isZero();
         assertThat(unchanged.out()).contains(" kept ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"join", "lookup"})
+    void aStreamFindsAllRowsOfATableFromAFile(String kind) throws IOException {
+        List<String> rows = IntStream.range(0, 20_000)
+                .mapToObj(i -> TestPipelines.json("k" + i, 0, i))
+                .toList();
+        TestPipelines.append(temp, rows.subList(19_990, 20_000));
+
+        succeed("a>" + kind + ":raw:rows sink.out.topics=joined source.rows.type=file source.rows.format=json"
+                + " source.rows.key=key source.rows.topic=rows source.rows.path="
+                + Files.write(temp.resolve("rows.json"), rows));
+
+        assertThat(TestPipelines.results(temp)).hasSize(10);
     }
 
     @Test

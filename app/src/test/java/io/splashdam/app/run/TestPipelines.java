@@ -56,6 +56,10 @@ public final class TestPipelines {
                 builder.stream(from, input)
                         .join(builder.table(to, input), String::concat)
                         .to("joined", output);
+            case "lookup" ->
+                builder.stream(from, input)
+                        .join(builder.globalTable(to, input), (key, value) -> key, String::concat)
+                        .to("joined", output);
             case "fail" ->
                 builder.stream(from, input)
                         .mapValues(value -> "" + Long.parseLong(value))

@@ -148,6 +148,15 @@ public final class Pipeline implements AutoCloseable {
         return connectors.isOpen() && apps.stream().allMatch(app -> app.state() == KafkaStreams.State.RUNNING);
     }
 
+    /**
+     * Begins to fill the tables of a held pipeline that {@linkplain #isOpen is open}.
+     *
+     * @param isEnding true if the sources were created with {@code once()}
+     */
+    public TableLoad loadTables(boolean isEnding) {
+        return new TableLoad(parts, apps, connectors, isEnding);
+    }
+
     /** Lets the records flow after {@link #startHeld}. */
     public void release() {
         apps.forEach(KafkaStreams::resume);

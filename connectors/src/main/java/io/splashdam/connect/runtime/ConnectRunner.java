@@ -142,6 +142,16 @@ public final class ConnectRunner implements AutoCloseable {
         tasks.values().forEach(task -> task.setHeld(false));
     }
 
+    /** Ends a {@link #hold} for one connector. */
+    public void release(String name) {
+        task(name).setHeld(false);
+    }
+
+    /** Returns true if a source has at some time committed all its records, and found no more. */
+    public boolean hasBeenIdle(String name) {
+        return task(name).hasBeenIdle();
+    }
+
     /**
      * Closes the source or sink of a connector until {@link #resume} is called. Records that were not committed are
      * read again then.

@@ -54,6 +54,7 @@ abstract class ConnectorTask implements Runnable {
     private volatile boolean isRestartRequested;
     private volatile boolean isHeld;
     private volatile boolean hasTriedToOpen;
+    private volatile boolean hasBeenIdle;
     private volatile ConnectorState state = ConnectorState.STARTING;
     private volatile @Nullable String error;
     private Consumer<ConnectorStatus> onFailure = status -> {};
@@ -121,6 +122,11 @@ abstract class ConnectorTask implements Runnable {
     /** Returns true if the connector has been opened, stands by, or retries after a temporary failure. */
     final boolean hasTriedToOpen() {
         return hasTriedToOpen;
+    }
+
+    /** Returns true if {@link #work} has had nothing to do at some time. */
+    final boolean hasBeenIdle() {
+        return hasBeenIdle;
     }
 
     final void pause() {
@@ -227,6 +233,7 @@ abstract class ConnectorTask implements Runnable {
                 leaveElection();
                 state = ConnectorState.EXHAUSTED;
             } else if (!work() && shouldRun() && !isExhausted()) {
+                hasBeenIdle = true;
                 park(settings.pollIntervalMs());
             }
         } catch (RetriableFailure | CommitFailure e) {

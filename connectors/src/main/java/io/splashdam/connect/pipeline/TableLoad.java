@@ -1,0 +1,114 @@
+package io.splashdam.connect.pipeline;
+
+import io.splashdam.connect.runtime.ConnectRunner;
+import io.splashdam.connect.runtime.ConnectorState;
+import io.splashdam.connect.topic.TopicSource;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.InstanceContext;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fills the tables of a held pipeline from their sources, before the other connectors begin. A stream that is joined
+ * with a table would otherwise miss the rows that arrive a moment later. Owned by one thread.
+ *
+ * <pre>
+ *   the sources of the tables catch up ─► the global stores do ─► the applications resume, and their tables do
+ * </pre>
+ */
+public final class TableLoad {
+    private static final Logger log = LoggerFactory.getLogger(TableLoad.class);
+    private static final long END_OFFSETS_TIMEOUT_MS = 1_000;
+
+    /** A task may wait for its stream before it reads on, for example with {@code max.task.idle.ms}. */
+    private static final long NO_PROGRESS_S = 10;
+
+    private final List<KafkaStreams> apps;
+    private final ConnectRunner connectors;
+    private final boolean isEnding;
+    private final List<ConnectorDefinition> sources;
+    private final Set<String> globals = new HashSet<>();
+    private final Set<String> tables = new HashSet<>();
+    private boolean isCopied;
+    private long lowestLag = Long.MAX_VALUE;
+    private long progressNs;
+
+    TableLoad(PipelineParts parts, List<KafkaStreams> apps, ConnectRunner connectors, boolean isEnding) {
+        this.apps = apps;
+        this.connectors = connectors;
+        this.isEnding = isEnding;
+        parts.applications().forEach(each -> addTables(each.topology()));
+        // The copy of a live topic may never find its input idle.
+        this.sources = parts.connectors().stream()
+                .filter(each -> each.isSource() && tables.contains(each.topic()))
+                .filter(each -> isEnding || !(each.source() instanceof TopicSource))
+                .toList();
+        tables.retainAll(sources.stream().map(ConnectorDefinition::topic).toList());
+        globals.retainAll(tables);
+        if (!sources.isEmpty()) {
+            log.info("The other connectors wait until {} have filled their tables", sources);
+        }
+        sources.forEach(source -> connectors.release(source.name()));
+    }
+
+    /** Adds the global tables, and the tables that share their tasks with a stream. */
+    private void addTables(ProcessorTopology topology) {
+        topology.globals().forEach(part -> globals.addAll(part.sources().get(0).topics()));
+        tables.addAll(globals);
+        for (SubTopology part : topology.subTopologies()) {
+            List<SourceNode> ofTables =
+                    part.sources().stream().filter(part::isReadAsTable).toList();
+            if (ofTables.size() < part.sources().size()) {
+                ofTables.forEach(source -> tables.addAll(source.topics()));
+            }
+        }
+    }
+
+    /** Continues, and returns true when the pipeline can be {@linkplain Pipeline#release released}. */
+    public boolean advance() {
+        isCopied = isCopied || sources.stream().allMatch(this::isCopied);
+        if (!isCopied || sources.isEmpty()) {
+            return isCopied;
+        }
+        if (lag(globals) == 0) {
+            apps.stream().filter(KafkaStreams::isPaused).forEach(KafkaStreams::resume);
+        }
+        long lag = lag(tables);
+        if (lag < lowestLag) {
+            lowestLag = lag;
+            progressNs = System.nanoTime();
+        } else if (System.nanoTime() - progressNs > TimeUnit.SECONDS.toNanos(NO_PROGRESS_S)) {
+            log.warn("The tables of {} are still {} records behind, so joins may miss these rows", tables, lag);
+            return true;
+        }
+        return lag == 0;
+    }
+
+    /** The progress of another process is unknown, and it may need the tasks of this one. */
+    private boolean isCopied(ConnectorDefinition source) {
+        ConnectorState state = connectors.status(source.name()).state();
+        return state == ConnectorState.STANDBY
+                || state == ConnectorState.EXHAUSTED
+                || (!isEnding && connectors.hasBeenIdle(source.name()));
+    }
+
+    /** Returns the number of records of these topics that the tasks of this process have not processed. */
+    private long lag(Set<String> topics) {
+        long records = 0;
+        for (KafkaStreams app : topics.isEmpty() ? List.<KafkaStreams>of() : apps) {
+            InstanceContext context = app.internals().context();
+            var lags = context.metrics().meter().lags().measure(context.logClient()::logEndOffsets, END_OFFSETS_TIMEOUT_MS);
+            for (var lag : lags.entrySet()) {
+                records += topics.contains(lag.getKey().topic()) ? lag.getValue().records() : 0;
+            }
+        }
+        return records;
+    }
+}
