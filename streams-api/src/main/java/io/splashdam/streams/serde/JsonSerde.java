@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>a fraction for an integer, or a number for a boolean, an enum or a time
  *   <li>a field that occurs twice, or text after the end of the value
  * </ul>
+ *
+ * <p>So does writing an object with a field that would be left out, because it is not public and has no getter.
  */
 public final class JsonSerde<T> implements CodecSerde<T> {
     private static final ObjectMapper DEFAULT_MAPPER = newMapper();
@@ -56,6 +58,7 @@ public final class JsonSerde<T> implements CodecSerde<T> {
     /** Returns a new mapper with the rules of {@link #of(Class)}, to which an application can add its own. */
     public static ObjectMapper newMapper() {
         SimpleModule module = new SimpleModule("splashdam").setDeserializerModifier(new CheckedFields.Modifier());
+        module.setSerializerModifier(new HiddenFields());
         IsoTimes.addTo(module);
         ObjectMapper mapper = new ObjectMapper()
                 .registerModule(module)

@@ -128,6 +128,42 @@ class JsonSerdeTest {
         refused(Kinds.class, "{'at':'2026-01-01T00:00:00'}", "expected ISO 8601 text");
     }
 
+    static final class Hidden {
+        long sum;
+        public long count;
+        transient long cached;
+
+        public double getAverage() {
+            return sum / (double) count;
+        }
+    }
+
+    static final class Accessors {
+        private boolean isActive;
+        private long sum;
+
+        public boolean isActive() {
+            return isActive;
+        }
+
+        public void setActive(boolean isOn) {
+            isActive = isOn;
+        }
+
+        public long getSum() {
+            return sum;
+        }
+    }
+
+    @Test
+    void aFieldThatWouldNotBeWrittenIsRefused() {
+        assertThatThrownBy(() -> write(Hidden.class, new Hidden()))
+                .isInstanceOf(SerializationException.class)
+                .hasMessageContaining("the fields [sum] of Hidden would be lost");
+        assertThat(write(Accessors.class, read(Accessors.class, "{'active':true,'sum':2}")))
+                .contains("'active':true", "'sum':2");
+    }
+
     @Test
     void whatWasWrittenCanBeRead() {
         String tree = "{'name':'a','children':[{'name':'b','children':[],'sum':null,'extra':[{'name':1}],'rest':null}],"
