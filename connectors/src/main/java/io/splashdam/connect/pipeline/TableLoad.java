@@ -1,10 +1,14 @@
 package io.splashdam.connect.pipeline;
 
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.broker.cluster.TopicPartition;
+import java.util.Map;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.engine.app.InstanceContext;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -99,15 +103,41 @@ public final class TableLoad {
                 || (!isEnding && connectors.hasBeenIdle(source.name()));
     }
 
-    /** Returns the number of records of these topics that the tasks of this process have not processed. */
+    /** Returns the number of records of these topics that the applications have not processed. */
     private long lag(Set<String> topics) {
+        return topics.isEmpty()
+                ? 0
+                : apps.stream().mapToLong(app -> lag(app.internals(), topics)).sum();
+    }
+
+    private long lag(Lifecycle app, Set<String> topics) {
+        LogClient logClient = app.context().logClient();
+        Map<TopicPartition, InputLags.Lag> own =
+                app.context().metrics().meter().lags().measure(logClient::logEndOffsets, END_OFFSETS_TIMEOUT_MS);
         long records = 0;
-        for (KafkaStreams app : topics.isEmpty() ? List.<KafkaStreams>of() : apps) {
-            InstanceContext context = app.internals().context();
-            var lags = context.metrics().meter().lags().measure(context.logClient()::logEndOffsets, END_OFFSETS_TIMEOUT_MS);
-            for (var lag : lags.entrySet()) {
-                records += topics.contains(lag.getKey().topic()) ? lag.getValue().records() : 0;
+        Set<TopicPartition> elsewhere = new HashSet<>();
+        for (String topic : topics) {
+            int count = app.topology().sourceTopics().contains(topic) ? logClient.partitionCount(topic) : 0;
+            for (int number = 0; number < count; number++) {
+                TopicPartition partition = new TopicPartition(topic, number);
+                InputLags.Lag lag = own.get(partition);
+                if (lag != null) {
+                    records += lag.records();
+                } else {
+                    elsewhere.add(partition);
+                }
             }
+        }
+        return records + (elsewhere.isEmpty() ? 0 : uncommitted(app.context().applicationId(), elsewhere, logClient));
+    }
+
+    /** The tasks of other processes show their progress only in their commits. */
+    private static long uncommitted(String group, Set<TopicPartition> partitions, LogClient logClient) {
+        Map<TopicPartition, Long> committed = logClient.latestCommittedOffsets(group);
+        long records = 0;
+        for (TopicPartition partition : partitions) {
+            long next = Math.max(committed.getOrDefault(partition, 0L), logClient.beginningOffset(partition));
+            records += Math.max(0, logClient.endOffset(partition) - next);
         }
         return records;
     }
