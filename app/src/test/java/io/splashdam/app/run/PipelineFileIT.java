@@ -2,7 +2,6 @@ package io.splashdam.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
 import io.splashdam.app.CommandRun;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

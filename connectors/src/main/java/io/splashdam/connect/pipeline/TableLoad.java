@@ -1,19 +1,19 @@
 package io.splashdam.connect.pipeline;
 
-import io.splashdam.streams.engine.app.Lifecycle;
-import io.splashdam.streams.engine.metrics.InputLags;
-import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.broker.cluster.TopicPartition;
-import java.util.Map;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;

@@ -1,7 +1,5 @@
 package io.splashdam.connect.runtime;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceConnector;
@@ -20,6 +18,8 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies records from a source to a topic. Records, source offsets and dead letters are written in one transaction, so

@@ -1,13 +1,12 @@
 package io.splashdam.broker;
 
-import java.util.Set;
-import io.splashdam.broker.coordinator.group.ListGroupsResponse;
-import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
+import io.splashdam.broker.coordinator.group.ListGroupsResponse;
+import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest.PartitionCommit;
 import io.splashdam.broker.coordinator.group.offset.CommitResponse;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -93,7 +93,8 @@ final class CommittedOffsets implements GroupOffsets {
     @Override
     public CompletableFuture<List<String>> groups() {
         return retryWhileLoading(() -> groups.admin().listGroups(Set.of(), Set.of()), ListGroupsResponse::error)
-                .thenApply(response -> response.groups().stream().map(ListedGroup::groupId).toList());
+                .thenApply(response ->
+                        response.groups().stream().map(ListedGroup::groupId).toList());
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.splashdam.streams.errors;
 
-import java.util.stream.Stream;
 import java.time.InstantSource;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /** Logs at most one failure per second, with the number of the others. Thread-safe. */
@@ -41,7 +41,8 @@ final class FailureLog {
                 .map(frame -> " (at " + frame.getFileName() + ":" + frame.getLineNumber() + ")")
                 .orElse("");
         Throwable cause = exception.getCause();
-        String reason = cause == null ? "" : cause.toString().lines().findFirst().orElse("");
+        String reason =
+                cause == null ? "" : cause.toString().lines().findFirst().orElse("");
         boolean isRepeated = text.contains(reason.replaceFirst("^[^ ]*: ", ""));
         return text.replaceAll("\\s*\\R\\s*", " ") + place + (isRepeated ? "" : ", caused by " + reason);
     }

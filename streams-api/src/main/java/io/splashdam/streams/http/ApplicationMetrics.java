@@ -113,7 +113,7 @@ final class ApplicationMetrics {
             page.gauge(
                             "splashdam_task_stream_time_seconds",
                             "The time that closes windows, in seconds since 1970: the watermark, or else the lowest"
- + " stream time of the operators with windows, or else that of the task.")
+                                    + " stream time of the operators with windows, or else that of the task.")
                     .addDetail(timeMs / MS_PER_SECOND, labels("task", task.id()));
         }
         // A store that the application implements could block, and need not be thread-safe.

@@ -32,8 +32,9 @@ final class HiddenFields extends BeanSerializerModifier {
             }
         }
         hidden.removeAll(bean.getIgnoredPropertyNames());
-        hidden.removeAll(JsonIgnoreProperties.Value.from(bean.getClassAnnotations().get(JsonIgnoreProperties.class))
-                .getIgnored());
+        hidden.removeAll(
+                JsonIgnoreProperties.Value.from(bean.getClassAnnotations().get(JsonIgnoreProperties.class))
+                        .getIgnored());
         // The accessors of a field may have another name, as isActive and setActive do for the field isActive.
         int withOtherNames = 0;
         for (BeanPropertyDefinition property : bean.findProperties()) {

@@ -3,7 +3,6 @@ package io.splashdam.streams.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.splashdam.streams.kstream.TimeWindows;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -19,6 +18,7 @@ import io.splashdam.streams.engine.app.StuckFunctions;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.api.Processor;
 import io.splashdam.streams.processor.api.ProcessorContext;

@@ -1,8 +1,8 @@
 package io.splashdam.broker.local;
 
-import java.util.List;
 import io.splashdam.broker.cluster.TopicPartition;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 

@@ -2,7 +2,6 @@ package io.splashdam.broker.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.Metrics;
@@ -10,6 +9,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PagesTest {
@@ -35,13 +35,14 @@ class PagesTest {
         assertThat(status(console, "127.0.0.1", "localhost:80")).isEqualTo(Page.OK);
         assertThat(status(console, "127.0.0.1", "rebound.example:80")).isEqualTo(Page.FORBIDDEN);
         assertThat(status(console, "192.0.2.1", "broker:80")).isEqualTo(Page.FORBIDDEN);
-        assertThat(status(console.withoutComponents(), "192.0.2.1", "broker:80")).isEqualTo(Page.OK);
+        assertThat(status(console.withoutComponents(), "192.0.2.1", "broker:80"))
+                .isEqualTo(Page.OK);
     }
 
     private static int status(Site site, String peer, String host) throws UnknownHostException {
         site.addApplication(new Counts("app", HttpUsers.EVERYONE, null));
-        Request request =
-                new Request(URI.create("/stores/counts/a"), Map.of("Host", host)::get, InetAddress.getByName(peer), false);
+        Request request = new Request(
+                URI.create("/stores/counts/a"), Map.of("Host", host)::get, InetAddress.getByName(peer), false);
         return new Pages(site, null, null).at(request).status();
     }
 }

@@ -1,14 +1,14 @@
 package io.splashdam.streams.engine.runtime;
 
-import java.util.List;
-import java.util.stream.IntStream;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**

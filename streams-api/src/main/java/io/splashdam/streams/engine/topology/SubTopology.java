@@ -32,7 +32,8 @@ public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stor
     /** Returns true if the records of a source become the rows of a table. */
     public boolean isReadAsTable(SourceNode source) {
         return childrenOf(source.name()).stream()
-                .anyMatch(child -> child instanceof ProcessorNode node && node.operator().isTableSource());
+                .anyMatch(child ->
+                        child instanceof ProcessorNode node && node.operator().isTableSource());
     }
 
     /** Returns the nodes that write to topics. */
