@@ -38,6 +38,7 @@ public final class TableLoad {
     private final ConnectRunner connectors;
     private final boolean isEnding;
     private final List<ConnectorDefinition> sources;
+    private final List<ConnectorDefinition> others;
     private final Set<String> globals = new HashSet<>();
     private final Set<String> tables = new HashSet<>();
     private boolean isCopied;
@@ -53,6 +54,9 @@ public final class TableLoad {
         this.sources = parts.connectors().stream()
                 .filter(each -> each.isSource() && tables.contains(each.topic()))
                 .filter(each -> isEnding || !(each.source() instanceof TopicSource))
+                .toList();
+        this.others = parts.connectors().stream()
+                .filter(each -> each.isSource() && !sources.contains(each))
                 .toList();
         tables.retainAll(sources.stream().map(ConnectorDefinition::topic).toList());
         globals.retainAll(tables);
@@ -77,12 +81,14 @@ public final class TableLoad {
 
     /** Continues, and returns true when the pipeline can be {@linkplain Pipeline#release released}. */
     public boolean advance() {
-        isCopied = isCopied || sources.stream().allMatch(this::isCopied);
-        if (!isCopied || sources.isEmpty()) {
-            return isCopied;
+        if (sources.isEmpty()) {
+            return true;
+        }
+        if (!isCopied && !checkSources()) {
+            return false;
         }
         if (lag(globals) == 0) {
-            apps.stream().filter(KafkaStreams::isPaused).forEach(KafkaStreams::resume);
+            resumeApplications();
         }
         long lag = lag(tables);
         if (lag < lowestLag) {
@@ -95,12 +101,36 @@ public final class TableLoad {
         return lag == 0;
     }
 
-    /** The progress of another process is unknown, and it may need the tasks of this one. */
-    private boolean isCopied(ConnectorDefinition source) {
-        ConnectorState state = connectors.status(source.name()).state();
-        return state == ConnectorState.STANDBY
-                || state == ConnectorState.EXHAUSTED
-                || (!isEnding && connectors.hasBeenIdle(source.name()));
+    /**
+     * Returns true if the sources have caught up. Of a source in another process, only the end can be detected, by
+     * taking it over.
+     */
+    private boolean checkSources() {
+        List<ConnectorDefinition> elsewhere = sources.stream()
+                .filter(source -> state(source) == ConnectorState.STANDBY)
+                .toList();
+        if (!elsewhere.isEmpty()) {
+            // The other process may be waiting for the tasks of this one.
+            resumeApplications();
+        }
+        isCopied = sources.stream()
+                .allMatch(source -> isEnding
+                        ? state(source) == ConnectorState.EXHAUSTED
+                        : elsewhere.contains(source) || connectors.hasBeenIdle(source.name()));
+        if (isCopied
+                && !elsewhere.isEmpty()
+                && others.stream().anyMatch(each -> state(each) != ConnectorState.STANDBY)) {
+            log.warn("{} run in another process, so joins may miss the rows that they have not copied yet", elsewhere);
+        }
+        return isCopied;
+    }
+
+    private ConnectorState state(ConnectorDefinition source) {
+        return connectors.status(source.name()).state();
+    }
+
+    private void resumeApplications() {
+        apps.stream().filter(KafkaStreams::isPaused).forEach(KafkaStreams::resume);
     }
 
     /** Returns the number of records of these topics that the applications have not processed. */
@@ -128,7 +158,8 @@ public final class TableLoad {
                 }
             }
         }
-        return records + (elsewhere.isEmpty() ? 0 : uncommitted(app.context().applicationId(), elsewhere, logClient));
+        String group = app.context().settings().applicationId();
+        return records + (elsewhere.isEmpty() ? 0 : uncommitted(group, elsewhere, logClient));
     }
 
     /** The tasks of other processes show their progress only in their commits. */
