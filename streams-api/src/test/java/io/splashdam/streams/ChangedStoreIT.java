@@ -28,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A topology is changed, and uses the name of one of its stores for something else. */
+/**
+ * A topology uses the name of one of its stores for something else, and starts although its definition differs, as with
+ * the replacement of Kafka Streams. The files and the changelog must still be checked.
+ */
 class ChangedStoreIT {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -88,7 +91,7 @@ class ChangedStoreIT {
         Objects.requireNonNull(KINDS.get(kind))
                 .accept(builder.stream(applicationId + "-in", Consumed.with(Serdes.String(), Serdes.String()))
                         .groupByKey(Grouped.with(Serdes.String(), Serdes.String())));
-        StreamsConfig config = StreamsConfig.of(applicationId).with("state.dir", temp.resolve("state"));
+        StreamsConfig config = StreamsConfig.of(applicationId).with("state.dir", temp.resolve("state")).with("state.changes", "warn");
         try (KafkaStreams app = new KafkaStreams(builder.build(), config, Embedded.on(splashdam))) {
             if (isStateDeleted) {
                 app.cleanUp();

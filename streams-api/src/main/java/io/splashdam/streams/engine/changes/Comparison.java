@@ -51,6 +51,11 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         if (isFromInput || (isSame && isPresent)) {
             return change(store, StateChange.Outcome.KEPT, "", "");
         }
+        if (before.get(StoreDefinition.CHANGELOG).equals(StoreDefinition.INPUT) && store.inputs().stream().anyMatch(stored.isProcessed())) {
+            String problem = "has used topic " + before.get(StoreDefinition.INPUTS) + " as its changelog, and would lose"
+                    + " its rows. Set topology.optimization to all or reuse.ktable.source.topics again";
+            return change(store, StateChange.Outcome.CHANGED, problem, "");
+        }
         if (!isSame && stored.hasData(storedName)) {
             return ofChangedStore(store, before, changes);
         }
