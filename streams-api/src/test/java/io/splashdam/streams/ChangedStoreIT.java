@@ -91,7 +91,9 @@ class ChangedStoreIT {
         Objects.requireNonNull(KINDS.get(kind))
                 .accept(builder.stream(applicationId + "-in", Consumed.with(Serdes.String(), Serdes.String()))
                         .groupByKey(Grouped.with(Serdes.String(), Serdes.String())));
-        StreamsConfig config = StreamsConfig.of(applicationId).with("state.dir", temp.resolve("state")).with("state.changes", "warn");
+        StreamsConfig config = StreamsConfig.of(applicationId)
+                .with("state.dir", temp.resolve("state"))
+                .with("state.changes", "warn");
         try (KafkaStreams app = new KafkaStreams(builder.build(), config, Embedded.on(splashdam))) {
             if (isStateDeleted) {
                 app.cleanUp();

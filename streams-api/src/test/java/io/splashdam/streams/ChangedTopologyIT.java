@@ -176,6 +176,28 @@ class ChangedTopologyIT {
     }
 
     @Test
+    void storeThatIsAddedBeforeAnEqualOneNeedsAName() throws Exception {
+        Consumer<StreamsBuilder> named = builder -> {
+            KStream<String, String> stream = filtered(builder, 0);
+            stream.groupByKey().count(Materialized.as("added"));
+            stream.groupByKey().count().toStream().foreach((key, count) -> results.put("old", count));
+        };
+        run(3, builder -> filtered(builder, 0).groupByKey().count());
+
+        assertThat(refusal(builder -> {
+                    KStream<String, String> stream = filtered(builder, 0);
+                    stream.groupByKey().count();
+                    stream.groupByKey().count();
+                }))
+                .contains("one of them is new; give that one a name")
+                .doesNotContain("state.changes.accept");
+        String names = proposed("state.names", refusal(named));
+        run(1, named, "state.names", names, "state.changes.accept", "added");
+
+        assertThat(results).containsEntry("old", 4L);
+    }
+
+    @Test
     void exchangedStoresOfDifferentTopicsAreRefused() throws Exception {
         run(
                 3,

@@ -76,6 +76,7 @@ class BulkWalkIT {
             splashdam.client().createTopicIfAbsent("rows", PARTITIONS, Map.of());
             HttpTarget target = new HttpTarget(server.url(), Map.of(), random.nextBoolean(), 5_000);
             HttpSink sink = new HttpSink(target, HttpSink.Format.BULK, index, InstantSource.system());
+            String topicId = Embedded.on(splashdam).topicId("rows");
             long[] offsets = new long[PARTITIONS];
             for (int run = 0; run < 4; run++) {
                 try (ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
@@ -92,7 +93,7 @@ class BulkWalkIT {
                                 : PartitionHash.partition(key, 0, key.length, PARTITIONS);
                         append(splashdam, key, value, partition);
                         String id = key == null || isDataStream
-                                ? "rows-" + partition + "-" + offsets[partition]
+                                ? "rows-" + partition + "-" + offsets[partition] + "-" + topicId
                                 : DocumentId.of(key);
                         offsets[partition]++;
                         if (value == null) {

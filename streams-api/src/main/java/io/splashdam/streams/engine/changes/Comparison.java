@@ -14,7 +14,7 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
     List<StateChange> changes() {
         Set<String> used = storedNames(declared, names);
         return Stream.of(
-                        declared.stores().stream().map(this::ofStore),
+                        declared.stores().stream().map(this::ofStoreAmongOthers),
                         stored.stores().stream()
                                 .filter(store -> !used.contains(store))
                                 .map(this::ofUnusedStore),
@@ -34,6 +34,24 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 .collect(Collectors.toSet());
     }
 
+    /** An operator that is added before an equal one takes its name and its data. The later one then looks new. */
+    private StateChange ofStoreAmongOthers(DeclaredState.Store store) {
+        StateChange change = ofStore(store);
+        boolean hasMoreStores = declared.stores().size() > stored.stores().size();
+        DeclaredState.Store twin = hasMoreStores
+                        && change.outcome() == StateChange.Outcome.NEW
+                        && !change.problem().isEmpty()
+                ? keptTwin(store.name(), store.definition())
+                : null;
+        return twin == null
+                ? change
+                : change(
+                        store,
+                        change.outcome(),
+                        "has the same definition as " + twin.label() + ", and one of them is new; give that one a name",
+                        "");
+    }
+
     private StateChange ofStore(DeclaredState.Store store) {
         String storedName = names.storedName(store.name());
         StoreDefinition before = stored.definition(storedName);
@@ -51,9 +69,11 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         if (isFromInput || (isSame && isPresent)) {
             return change(store, StateChange.Outcome.KEPT, "", "");
         }
-        if (before.get(StoreDefinition.CHANGELOG).equals(StoreDefinition.INPUT) && store.inputs().stream().anyMatch(stored.isProcessed())) {
-            String problem = "has used topic " + before.get(StoreDefinition.INPUTS) + " as its changelog, and would lose"
-                    + " its rows. Set topology.optimization to all or reuse.ktable.source.topics again";
+        if (before.get(StoreDefinition.CHANGELOG).equals(StoreDefinition.INPUT)
+                && store.inputs().stream().anyMatch(stored.isProcessed())) {
+            String problem =
+                    "has used topic " + before.get(StoreDefinition.INPUTS) + " as its changelog, and would lose"
+                            + " its rows. Set topology.optimization to all or reuse.ktable.source.topics again";
             return change(store, StateChange.Outcome.CHANGED, problem, "");
         }
         if (!isSame && stored.hasData(storedName)) {
@@ -93,7 +113,7 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         StoreDefinition definition = stored.definition(store);
         boolean isBuffer = definition.get(StoreDefinition.KIND).equals(StoreDefinition.BUFFER);
         String problem = "";
-        DeclaredState.Store twin = keptTwin(store);
+        DeclaredState.Store twin = keptTwin(store, definition);
         if (twin != null) {
             problem = "is no longer in the topology, or has become " + twin.label() + ", which has the same definition";
         } else if ((isBuffer || GeneratedNames.isGenerated(store)) && stored.hasData(store)) {
@@ -104,14 +124,12 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         return new StateChange(store, "store " + store, StateChange.Outcome.GIVEN_UP, problem, store);
     }
 
-    /** Removing the first of two equal operators gives its name and its data to the second. */
-    private DeclaredState.@Nullable Store keptTwin(String unused) {
-        StoreDefinition definition = stored.definition(unused);
+    /** Returns a store with data that only its number distinguishes from this one, so that it may have the wrong data. */
+    private DeclaredState.@Nullable Store keptTwin(String name, StoreDefinition definition) {
         return declared.stores().stream()
                 .filter(store ->
-                        GeneratedNames.isGenerated(unused) && !names.stored().containsKey(store.name()))
-                .filter(store ->
-                        GeneratedNames.withoutNumber(store.name()).equals(GeneratedNames.withoutNumber(unused)))
+                        GeneratedNames.isGenerated(name) && !names.stored().containsKey(store.name()))
+                .filter(store -> GeneratedNames.withoutNumber(store.name()).equals(GeneratedNames.withoutNumber(name)))
                 .filter(store -> !definition.isKnown()
                         || definition.signature().equals(store.definition().signature()))
                 .filter(store -> ofStore(store).outcome() == StateChange.Outcome.KEPT && stored.hasData(store.name()))
