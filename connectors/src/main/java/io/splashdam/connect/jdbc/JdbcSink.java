@@ -58,7 +58,7 @@ public record JdbcSink(
 
     @Override
     public String resetAdvice() {
-        return "empty table " + table + "; otherwise old rows remain, and without a key the sink refuses to start";
+        return "empty table " + table + "; otherwise old rows remain, and a sink without key.columns refuses to start";
     }
 
     @Override

@@ -95,7 +95,7 @@ final class SinkOffsets {
         boolean hasRows = hasRow("SELECT 1 FROM " + table);
         if (hasRows && sink.keyColumns().isEmpty()) {
             throw new IOException("table " + sink.table() + " has rows of an earlier topic " + topic + ", which was"
-                    + " deleted or reset, and without key.columns they could be inserted twice; empty the table, or"
+                    + " deleted or reset, and they could remain or be inserted twice; empty the table, or"
                     + " keep its rows with DELETE FROM " + sink.offsetTable() + " WHERE connector = '" + id
                     + "' AND topic = '" + topic + "'");
         }
