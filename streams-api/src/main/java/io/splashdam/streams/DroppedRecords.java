@@ -24,6 +24,12 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
         /** Some of the record's overlapping windows were closed. The others contain it. */
         LATE_FOR_SOME_WINDOWS("arrived too late for some of their windows", "Use a longer grace period, or watermarks"),
 
+        /** A stream was joined with a table that got its first row only afterwards. */
+        BEFORE_TABLE(
+                "came before the first row of their table",
+                "A task takes the oldest record first. If the table is valid for all times, read it with"
+                        + " Consumed.withTimestampExtractor((record, previous) -> 0L), and fill its topic first"),
+
         /** The operator requires a key. */
         NULL_KEY("had no key", "Give them one with selectKey, or remove them with filter"),
 

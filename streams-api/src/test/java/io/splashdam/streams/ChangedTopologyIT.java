@@ -284,6 +284,18 @@ class ChangedTopologyIT {
     }
 
     @Test
+    void windowsBehindARepartitioningDoNotLoseTheOrderOfTheirRecordsUnnoticed() throws Exception {
+        Consumer<StreamsBuilder> regrouped = builder -> filtered(builder, 0)
+                .groupBy((key, value) -> value)
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(1)))
+                .count(Materialized.as("hourly"));
+        run(3, regrouped);
+
+        assertThat(refusal(regrouped, "exchange", "topic"))
+                .contains("its exchange from local to topic", "set exchange=local");
+    }
+
+    @Test
     void warningStartsAnyway() throws Exception {
         run(3, statistics(0, List.of()));
 

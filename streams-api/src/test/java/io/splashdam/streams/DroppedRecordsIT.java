@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Serdes;
@@ -80,6 +81,26 @@ class DroppedRecordsIT {
                 .singleElement()
                 .asString()
                 .contains("3 so far", "exchange=local", "withWatermarks");
+    }
+
+    @Test
+    void recordsThatAreOlderThanTheirWholeTableAreReported(@TempDir Path directory) throws Exception {
+        try (Rig joining = new Rig(directory)) {
+            joining.lines.writeByKey("out", "k", "row", 100);
+            LongStream.of(1, 2, 200).forEach(timeMs -> joining.lines.writeByKey("in", "k", "event", timeMs));
+            joining.lines.writeByKey("in", "unknown", "event", 300);
+
+            KafkaStreams app = joining.start(
+                    Rig.Mode.EMBEDDED, join -> join.stream("in").join(join.table("out"), (event, row) -> row));
+            Rig.catchUp(app);
+
+            assertThat(app.droppedRecords())
+                    .extracting(DroppedRecords::cause, DroppedRecords::count, DroppedRecords::firstExample)
+                    .containsExactly(tuple(
+                            Cause.BEFORE_TABLE,
+                            2L,
+                            "topic in, partition 0, offset 0, timestamp 1970-01-01T00:00:00.001Z"));
+        }
     }
 
     @Test

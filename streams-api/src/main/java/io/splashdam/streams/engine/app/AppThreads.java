@@ -176,9 +176,7 @@ public final class AppThreads {
         if (!topology.repartitions().isEmpty()) {
             opened.checkExchange(exchange());
         }
-        if (exchange() == Exchange.LOCAL) {
-            new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings()).expectNone();
-        }
+        StartChecks.expectNoRepartitionTopics(topology, context);
     }
 
     private Exchange exchange() {

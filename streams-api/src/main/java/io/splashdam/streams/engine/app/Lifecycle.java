@@ -147,6 +147,7 @@ public final class Lifecycle {
      * @param planned as in {@link #check}
      */
     public StatePlan plan(Map<String, Integer> planned) {
+        StartChecks.expectNoRepartitionTopics(topology, context);
         return new ChangeCheck(
                         StartChecks.resolveTopics(topology, context, planned), context.settings(), context.logClient())
                 .plan();

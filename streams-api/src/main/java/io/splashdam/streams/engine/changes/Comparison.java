@@ -26,6 +26,12 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 .toList();
     }
 
+    /** Returns true if windows now get their records through a repartition topic. */
+    boolean losesOrder() {
+        return declared.stores().stream()
+                .anyMatch(store -> store.definition().losesOrderOf(stored.definition(names.storedName(store.name()))));
+    }
+
     /** Returns the names under which the stores and repartition topics of a topology keep their data. */
     static Set<String> storedNames(DeclaredState declared, StateNames names) {
         return Stream.concat(

@@ -114,6 +114,10 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         .collect(Collectors.toSet());
         Map<String, String> fields = fields(spec, topology.storeSerdes(spec.name()), settings.serdes());
         fields.put(StoreDefinition.SUB_TOPOLOGY, spec.isLogged() ? "" : String.valueOf(part.id()));
+        if (!topology.storeSerdes(spec.name()).windows().isEmpty()
+                && topics(sources).anyMatch(topology::isRepartition)) {
+            fields.put(StoreDefinition.EXCHANGE, exchange.name().toLowerCase(Locale.ROOT));
+        }
         fields.put(StoreDefinition.METHOD, call == null ? "" : call.method());
         fields.put(StoreDefinition.POSITION, String.valueOf(position));
         fields.put(

@@ -41,6 +41,11 @@ public record StatePlan(
         // Only what is left after the proposal needs a confirmation.
         List<StateChange> renamed = new Comparison(comparison.declared(), comparison.stored(), proposed).changes();
         List<StateChange> left = conflicts(renamed, accepted);
+        if (comparison.losesOrder()) {
+            remedies.add(
+                    "A repartition topic has no order by time, so windows behind it can drop much of a backlog as late."
+                            + " To keep the order, with one active instance, set exchange=local");
+        }
         if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.CHANGED)) {
             remedies.add("To let a changed store start empty, give it a new name.");
         }
@@ -76,7 +81,7 @@ public record StatePlan(
             return text;
         }
         // Naming a store changes the numbers of those behind it, so these are named too.
-        return text + "\nOr put the old names into the code:"
+        return text + "\nOr, better, put the old names into the code instead:"
                 + declared.stores().stream()
                         .filter(store -> renamed.contains(store) || GeneratedNames.isGenerated(store.name()))
                         .filter(store ->
@@ -97,6 +102,7 @@ public record StatePlan(
                         .map(change -> "  " + change.label() + " " + change.problem() + "\n")
                         .collect(Collectors.joining())
                 + String.join("\n", remedies)
+                        .replace(" exchange=", " " + prefix + "exchange=")
                         .replace(" state.names", " " + prefix + "state.names")
                         .replace(" " + ACCEPT, " " + prefix + ACCEPT);
     }

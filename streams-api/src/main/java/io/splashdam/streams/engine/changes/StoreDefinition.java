@@ -58,6 +58,9 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The sub-topology of a store without a changelog. Its files belong to the ids of the tasks. */
     static final String SUB_TOPOLOGY = "sub-topology";
 
+    /** The exchange of a store with windows behind a repartitioning. */
+    static final String EXCHANGE = "exchange";
+
     /** The method of the DSL and the input topics, which tell stores with generated names apart. */
     static final String METHOD = "method";
 
@@ -146,6 +149,9 @@ public record StoreDefinition(Map<String, String> fields) {
                 && Long.parseLong(get(GRACE)) > Long.parseLong(stored.get(GRACE))) {
             compared.add(GRACE);
         }
+        if (losesOrderOf(stored)) {
+            compared.add(EXCHANGE);
+        }
         if (isGenerated) {
             compared.add(METHOD);
             // A store may get a further input, unless this makes it look like another one that has moved.
@@ -158,6 +164,11 @@ public record StoreDefinition(Map<String, String> fields) {
                 .filter(field -> !get(field).equals(stored.get(field)))
                 .map(field -> field + " from " + stored.shown(field) + " to " + shown(field))
                 .toList();
+    }
+
+    /** Returns true if the records, which have come in the order of their times, now pass a repartition topic. */
+    boolean losesOrderOf(StoreDefinition stored) {
+        return get(EXCHANGE).equals("topic") && stored.get(EXCHANGE).equals("local");
     }
 
     private String shown(String field) {

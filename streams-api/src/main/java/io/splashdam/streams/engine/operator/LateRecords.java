@@ -112,8 +112,8 @@ public final class LateRecords {
         // The partition from which the record came before the repartitioning is unknown.
         return read != null && read.topic().endsWith("-repartition")
                 ? window + time
-                        + ". A repartition topic mixes partitions of which one may be ahead; watermarks wait for"
-                        + " all of them, and require exchange=local and Consumed.withWatermarks"
+                        + ". A repartition topic mixes partitions of which one may be ahead; exchange=local keeps the"
+                        + " order of time, and Consumed.withWatermarks then also waits for a partition that has no records yet"
                 : window + time;
     }
 

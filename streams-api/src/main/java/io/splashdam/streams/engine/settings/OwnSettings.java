@@ -20,9 +20,10 @@ final class OwnSettings extends SettingTable {
                 .means("Creates the topics that the topology names, with the brokers' `num.partitions`. Those from"
                         + " which stores are restored are compacted.");
         define("exchange", Type.STRING, null, ValidString.in(null, "local", "topic"))
-                .means("How records are repartitioned. `local` (the default if embedded) does it in memory, and"
-                        + " allows one active instance. `topic` (the default on a cluster) uses repartition topics, and"
-                        + " lets any number of instances share the tasks. It cannot be changed later.");
+                .means(
+                        "How records are repartitioned. `local` (the default if embedded) does it in memory, and"
+                                + " allows one active instance. `topic` (the default on a cluster) uses repartition topics, and"
+                                + " lets any number of instances share the tasks. A change is refused if repartition topics or local stores of the other value exist, or if windows would lose the order of their records.");
         define("state.changes", Type.STRING, Profile.isKafkaStreams() ? "warn" : "fail", ValidString.in("fail", "warn"))
                 .means(
                         "What happens if a [changed topology](changing-a-topology.md) would lose or mix state: `fail`"

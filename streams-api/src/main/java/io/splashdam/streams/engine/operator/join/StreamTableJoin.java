@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableView;
+import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ public final class StreamTableJoin implements Operator {
     private final Drops drops;
     private final TableView.Lookup table;
     private final @Nullable BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf;
+    private final EarlyRecords early;
     private final boolean isLeft;
     private final Joiner joiner;
 
@@ -42,6 +44,9 @@ public final class StreamTableJoin implements Operator {
         this.output = context.output();
         this.drops = context.drops();
         this.table = table.open(context);
+        // A global table is filled before the first record.
+        this.early = new EarlyRecords(
+                keyOf == null ? table.stores().stream().map(context::store).toList() : List.of(), drops);
         this.keyOf = keyOf;
         this.isLeft = isLeft;
         this.joiner = joiner;
@@ -81,7 +86,14 @@ public final class StreamTableJoin implements Operator {
         if (other != null || isLeft) {
             output.forward(in.withValue(
                     joiner.apply(in.key().get(), key.get(), in.value().get(), other)));
+        } else {
+            early.onMiss(in);
         }
+    }
+
+    @Override
+    public void flush() {
+        early.report();
     }
 
     private Field lookupKey(Row in) {
