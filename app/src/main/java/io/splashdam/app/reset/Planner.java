@@ -199,6 +199,17 @@ final class Planner {
                     .add("topic " + topic + " no longer has its records before the offsets " + first.values()
                             + ", so the new results of " + stage.id() + " lack them");
         }
+        if (start.isTime()) {
+            boolean readsAll = offsets.equals(first);
+            boolean readsNone = offsets.equals(cluster.offsets(topic, OffsetSpec.latest()));
+            // Both are true for an empty topic.
+            if (readsAll != readsNone) {
+                plan.notes()
+                        .add(stage.id() + " reads " + (readsAll ? "all" : "none") + " of the records in topic " + topic
+                                + ", because " + (readsAll ? "none is" : "all are") + " before " + start.text()
+                                + "; the timestamps in the log count, not those of a timestamp extractor");
+            }
+        }
         return offsets;
     }
 

@@ -31,5 +31,9 @@ record Request(
         static Start at(Instant time) {
             return new Start(OffsetSpec.forTimestamp(time.toEpochMilli()), time.toString());
         }
+
+        boolean isTime() {
+            return spec instanceof OffsetSpec.TimestampSpec;
+        }
     }
 }

@@ -130,6 +130,10 @@ class ResetIT {
         ok("reset FILE --reread-sources --execute");
         assertThat(run()).isEqualTo(Map.of("d", 2L));
 
+        assertThat(ok("reset FILE --to-datetime 2001-02-01T00:00:00Z").out())
+                .contains("reads all of the records in topic");
+        assertThat(ok("reset FILE --to-datetime 2999-02-01T00:00:00Z").out())
+                .contains("reads none of the records in topic");
         ok("reset FILE --to-latest --keep-topic words --execute");
         Files.writeString(temp.resolve("lines"), "d\n", StandardOpenOption.APPEND);
         assertThat(run()).isEqualTo(Map.of("d", 1L));
