@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import java.io.File;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -128,19 +129,19 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
             return DriverManager.getDriver(url);
         } catch (SQLException e) {
             throw new IOException(
-                    this + ": there is no JDBC driver for this address; start 'splashdam run' with --classpath " + jar()
-                            + ", or add the jar to the class path of your program",
+                    this + ": there is no JDBC driver for this address; add " + jar()
+                            + " to the class path, as in classpath=target/classes" + File.pathSeparator
+                            + "DRIVER.jar in a pipeline file",
                     e);
         }
     }
 
     private String jar() {
-        String name = url.startsWith("jdbc:postgresql:")
+        return url.startsWith("jdbc:postgresql:")
                 ? "postgresql-VERSION.jar (Maven: org.postgresql:postgresql)"
                 : url.startsWith("jdbc:sqlite:")
                         ? "sqlite-jdbc-VERSION.jar (Maven: org.xerial:sqlite-jdbc)"
-                        : "DRIVER.jar";
-        return name;
+                        : "its jar";
     }
 
     private void setTimeout(Connection connection) throws SQLException {

@@ -2,6 +2,7 @@ package io.splashdam.connect.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,8 @@ class DatabaseTest {
         assertThatThrownBy(() ->
                         Database.at("jdbc:oracle:thin:@db", "shop", "secret").connect())
                 .isInstanceOf(IOException.class)
-                .hasMessage("jdbc:oracle:thin:@db: there is no JDBC driver for this address; start 'splashdam run' with"
-                        + " --classpath DRIVER.jar, or add the jar to the class path of your program");
+                .hasMessage("jdbc:oracle:thin:@db: there is no JDBC driver for this address; add its jar to the class"
+                        + " path, as in classpath=target/classes" + File.pathSeparator
+                        + "DRIVER.jar in a pipeline file");
     }
 }
