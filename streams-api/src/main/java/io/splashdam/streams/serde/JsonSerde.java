@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.CodecSerde;
 import java.io.IOException;
@@ -86,6 +88,11 @@ public final class JsonSerde<T> implements CodecSerde<T> {
         try {
             return reader.readValue(bytes, at, length);
         } catch (JsonProcessingException e) {
+            if (e instanceof MismatchedInputException mismatch
+                    && e.getOriginalMessage().contains("FAIL_ON_NULL_FOR_PRIMITIVES")) {
+                // Jackson's exception is left out, because it recommends a setting that would read the value as 0.
+                throw unreadable(path(e) + noValue(mismatch.getTargetType()), null);
+            }
             throw unreadable(reason(e), e);
         } catch (IOException e) {
             throw unreadable(e.getMessage(), e);
@@ -94,16 +101,26 @@ public final class JsonSerde<T> implements CodecSerde<T> {
 
     /** Returns Jackson's message with the path of the field. */
     private static String reason(JsonProcessingException failure) {
+        return path(failure) + failure.getOriginalMessage();
+    }
+
+    private static String noValue(@Nullable Class<?> target) {
+        Class<?> wrapper = target != null && target.isPrimitive() ? ClassUtil.wrapperType(target) : Integer.class;
+        return "a primitive field is empty or null; use a class such as " + wrapper.getSimpleName()
+                + " if it is optional";
+    }
+
+    private static String path(JsonProcessingException failure) {
         StringBuilder path = new StringBuilder();
         if (failure instanceof JsonMappingException mapping) {
             for (JsonMappingException.Reference step : mapping.getPath()) {
                 path.append('/').append(step.getFieldName() != null ? step.getFieldName() : step.getIndex());
             }
         }
-        return (path.isEmpty() ? "" : "at " + path + ": ") + failure.getOriginalMessage();
+        return path.isEmpty() ? "" : "at " + path + ": ";
     }
 
-    private SerializationException unreadable(@Nullable String reason, IOException cause) {
+    private SerializationException unreadable(@Nullable String reason, @Nullable IOException cause) {
         return new SerializationException(
                 "Expected the JSON of a " + type.getName() + ", but it cannot be read: " + reason, cause);
     }

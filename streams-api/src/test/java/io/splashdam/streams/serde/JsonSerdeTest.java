@@ -118,8 +118,12 @@ class JsonSerdeTest {
     @Test
     void valuesThatWouldChangeAreRefused() {
         refused(Sum.class, "{'place':'a','total':2.5}", "at /total");
-        refused(Sum.class, "{'place':'a','total':null}", "at /total");
-        refused(Sum.class, "{'place':'a','total':''}", "at /total");
+        refused(Sum.class, "{'place':'a','total':null}", "at /total: a primitive field is empty or null");
+        refused(
+                Sum.class,
+                "{'place':'a','total':''}",
+                "at /total: a primitive field is empty or null; use a class such as Long");
+        refused(Bean.class, "{'count':''}", "use a class such as Integer");
         refused(Sum.class, "{'total':1,'total':2,'place':'a'}", "the field total occurs twice");
         refused(Sum.class, "{'place':'a','total':2}{'place':'b','total':3}", "Trailing token");
         refused(Kinds.class, "{'flag':2}", "at /flag");
