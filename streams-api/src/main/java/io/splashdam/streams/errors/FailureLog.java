@@ -2,6 +2,7 @@ package io.splashdam.streams.errors;
 
 import java.time.InstantSource;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Logs at most one failure per second, with the number of the others. Thread-safe. */
@@ -22,13 +23,16 @@ final class FailureLog {
         this.clock = clock;
     }
 
-    void skipped(String what, ErrorHandlerContext context, Exception exception) {
+    void skipped(String what, @Nullable String deadLetterTopic, ErrorHandlerContext context, Exception exception) {
         long others = othersIfDue();
         if (others < 0) {
             return;
         }
-        String more = others == 0 ? "" : " (" + others + " more since the last line)";
-        log.warn("Skipped a record that {}: {}{}: {}", what, context, more, line(exception));
+        String action = deadLetterTopic == null
+                ? "Skipped a record that " + what
+                : "Sending a record that " + what + " to the dead letter topic " + deadLetterTopic;
+        String more = others == 0 ? "" : " (failures that were not logged since the previous warning: " + others + ")";
+        log.warn("{}: {}: {}{}", action, context, line(exception), more);
         log.debug("The stack of this exception", exception);
     }
 

@@ -21,7 +21,7 @@ public class LogAndContinueExceptionHandler implements DeserializationExceptionH
     @Override
     public Response handleError(
             ErrorHandlerContext context, ConsumerRecord<byte[], byte[]> record, Exception exception) {
-        log.skipped("cannot be read", context, exception);
+        log.skipped("cannot be read", deadLetterTopic, context, exception);
         return Response.resume(DeadLetter.of(deadLetterTopic, context, exception));
     }
 }

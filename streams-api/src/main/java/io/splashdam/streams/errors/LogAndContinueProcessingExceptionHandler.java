@@ -21,7 +21,7 @@ public class LogAndContinueProcessingExceptionHandler implements ProcessingExcep
 
     @Override
     public Response handleError(ErrorHandlerContext context, @Nullable Record<?, ?> record, Exception exception) {
-        log.skipped("cannot be processed", context, exception);
+        log.skipped("cannot be processed", deadLetterTopic, context, exception);
         return Response.resume(DeadLetter.of(deadLetterTopic, context, exception));
     }
 }

@@ -22,7 +22,7 @@ public class LogAndContinueProductionExceptionHandler implements ProductionExcep
     @Override
     public Response handleError(
             ErrorHandlerContext context, ProducerRecord<byte[], byte[]> record, Exception exception) {
-        log.skipped("cannot be written", context, exception);
+        log.skipped("cannot be written", deadLetterTopic, context, exception);
         return Response.resume(DeadLetter.of(deadLetterTopic, context, exception));
     }
 
@@ -33,7 +33,7 @@ public class LogAndContinueProductionExceptionHandler implements ProductionExcep
             ProducerRecord record,
             Exception exception,
             SerializationExceptionOrigin origin) {
-        log.skipped("has a " + origin + " that cannot be written", context, exception);
+        log.skipped("has a " + origin + " that cannot be written", deadLetterTopic, context, exception);
         return Response.resume(DeadLetter.of(deadLetterTopic, context, exception));
     }
 }
