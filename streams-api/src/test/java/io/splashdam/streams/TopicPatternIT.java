@@ -81,7 +81,8 @@ class TopicPatternIT {
                 KafkaStreams twice = app(copying("orders-.*", ".*-de"), Embedded.on(splashdam))) {
             assertThatThrownBy(nothing::start)
                     .isInstanceOf(StartFailure.class)
-                    .hasMessageContaining("No topic has a name like payments-.*");
+                    .hasMessageContaining("No topic has a name like payments-.*")
+                    .hasMessageContaining("(TopicPatternIT.java:");
             assertThatThrownBy(twice::start)
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining("Topic orders-de has a name that");

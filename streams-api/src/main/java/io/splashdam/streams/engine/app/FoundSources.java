@@ -57,8 +57,8 @@ public final class FoundSources {
     }
 
     private static ProcessorTopology of(ProcessorTopology topology, FoundSources found) {
-        return topology.withSources(
-                source -> source.topics().stream().anyMatch(topology::isRepartition) ? source : found.complete(source));
+        return topology.withSources(source ->
+                source.topics().stream().anyMatch(topology::isRepartition) ? source : found.complete(source, topology));
     }
 
     /** By which sources ask for topics. */
@@ -70,10 +70,10 @@ public final class FoundSources {
                 .toList();
     }
 
-    private SourceNode complete(SourceNode source) {
+    private SourceNode complete(SourceNode source, ProcessorTopology topology) {
         SourceNode timed = source.timestampExtractor() == null ? source.withTimestampExtractor(defaultTimes) : source;
         Pattern pattern = source.pattern();
-        return pattern == null ? timed : timed.withTopics(matching(source.name(), pattern));
+        return pattern == null ? timed : timed.withTopics(matching(topology.nodeLabel(source.name()), pattern));
     }
 
     private List<String> matching(String source, Pattern pattern) {
@@ -82,7 +82,7 @@ public final class FoundSources {
                 .sorted()
                 .toList();
         if (topics.isEmpty() && !mayFindNothing) {
-            throw new StartFailure("No topic has a name like " + pattern + ", which " + source
+            throw new StartFailure("No topic has a name like " + pattern + ", which the operator " + source
                     + " reads; create one before the application starts");
         }
         for (String topic : topics) {
