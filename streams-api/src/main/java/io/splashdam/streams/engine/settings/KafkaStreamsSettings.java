@@ -115,7 +115,8 @@ final class KafkaStreamsSettings extends SettingTable {
                         Path.of(System.getProperty("java.io.tmpdir"), "splashdam-streams")
                                 .toString())
                 .means("The directory of the stores. By default it is `streams` in the data directory of an embedded"
-                        + " broker, and otherwise `splashdam-streams` in the temporary directory.");
+                        + " broker. Otherwise it is `splashdam-streams` in the working directory with `splashdam run`, and in"
+                        + " the temporary directory in other programs.");
         define("windowstore.changelog.additional.retention.ms", Type.LONG, 86400000L)
                 .means("How much longer than its store a new changelog keeps windows.");
 
