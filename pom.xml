@@ -125,8 +125,10 @@
     <central.plugin.version>0.12.0</central.plugin.version>
 
     <!-- Flags for every JVM that runs our tests: natives without warnings on 24 and later, small memory. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} ${module.test.args}</test.jvm.args>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} -Darchunit.resolveMissingDependenciesFromClassPath=${archunit.reads.libraries} ${module.test.args}</test.jvm.args>
     <module.test.args/>
+    <!-- Only rules about supertypes need more than the names of other classes. Reading them takes seconds. -->
+    <archunit.reads.libraries>false</archunit.reads.libraries>
     <!-- Short tests end before the second compiler and a concurrent collector pay off. The profile soak uses both. -->
     <test.compiler.args>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler.args>
     <!-- The checks of Error Prone that only warn cannot fail a build, and take most of its time. -->

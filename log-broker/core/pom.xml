@@ -12,6 +12,7 @@
   <properties>
     <!-- The tests are independent of each other, and each uses one core. -->
     <test.forks>${waiting.test.forks}</test.forks>
+    <archunit.reads.libraries>true</archunit.reads.libraries>
   </properties>
   <dependencies>
     <dependency><groupId>com.lmax</groupId><artifactId>disruptor</artifactId></dependency>

@@ -12,6 +12,7 @@
   <properties>
     <!-- Most of these tests wait for clients and processes. -->
     <test.forks>${waiting.test.forks}</test.forks>
+    <archunit.reads.libraries>true</archunit.reads.libraries>
     <!-- Netty tracks all buffers in tests. The class Leaks reports those that were not released. -->
     <module.test.args>-Dio.netty.leakDetection.level=paranoid -Dio.netty.customResourceLeakDetector=io.splashdam.server.net.Leaks$Detector</module.test.args>
   </properties>

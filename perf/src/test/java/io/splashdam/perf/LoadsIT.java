@@ -2,6 +2,7 @@ package io.splashdam.perf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Splashdam;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each load with few records, and checks the number of records and the JSON object in the last line. */
+@Tag("soak")
 class LoadsIT {
     private static final List<String> CONTRACT = List.of(
             "name",

@@ -2,6 +2,7 @@ package io.splashdam.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -52,6 +53,7 @@ class SamplesIT {
                         "ada: a pen to Turin");
     }
 
+    @Tag("soak")
     @Test
     void balancesAreExactAfterTwoKills() throws Exception {
         run("payments");

@@ -3,6 +3,7 @@ package io.splashdam.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Artifacts and their published poms exist only after {@code mvn verify} of the other modules. In an IDE the test is skipped.
  */
+@Tag("soak")
 class StarterProjectIT {
     private static final String VERSION = System.getProperty("starter.version", "");
     private static final Map<String, String> INSTALLED = Map.of(

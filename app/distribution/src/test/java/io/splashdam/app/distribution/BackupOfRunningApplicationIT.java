@@ -2,6 +2,7 @@ package io.splashdam.app.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * commits its sums, its state and its input offsets together, so they must still agree after the restore.
  */
 @Timeout(180)
+@Tag("soak")
 class BackupOfRunningApplicationIT {
     private static final String PAYMENTS = "payments";
     private static final String BALANCES = "balances";

@@ -109,7 +109,8 @@ public final class ChangeCheck {
                 changed.put(change.name(), stored.definition(change.name()).with(StoreDefinition.GIVEN_UP, "true"));
             }
         }
-        changed.entrySet().removeIf(each -> each.getValue().equals(stored.definition(each.getKey())));
+        // Compares the fields, because the first call of a record's equals makes the JVM generate classes.
+        changed.entrySet().removeIf(each -> each.getValue().fields().equals(stored.definition(each.getKey()).fields()));
         // A repartition topic that is used again loses its mark.
         declared.repartitions().stream()
                 .map(names::storedName)

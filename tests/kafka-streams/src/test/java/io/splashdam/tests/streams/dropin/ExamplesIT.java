@@ -37,16 +37,14 @@ class ExamplesIT {
     Path temp;
 
     @ParameterizedTest
-    @EnumSource(names = {"WORD_COUNT", "PAGE_VIEW_TYPED"})
+    @EnumSource(names = "WORD_COUNT")
     void runsOnSplashdam(Example example) throws Exception {
         onSplashdam(example, Library.SPLASHDAM);
     }
 
     @Tag("soak")
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"WORD_COUNT", "PAGE_VIEW_TYPED"})
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "WORD_COUNT")
     void alsoRunsOnSplashdam(Example example) throws Exception {
         onSplashdam(example, Library.SPLASHDAM);
     }

@@ -23,6 +23,7 @@ class SpringBootIT {
     @TempDir
     Path temp;
 
+    @Tag("soak")
     @Test
     void runsWithOnlyTheJarExchanged() throws Exception {
         run(Library.SPLASHDAM);

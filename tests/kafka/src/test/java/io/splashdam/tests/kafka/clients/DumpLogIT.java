@@ -3,6 +3,7 @@ package io.splashdam.tests.kafka.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Splashdam;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * offsets.
  */
 @Timeout(180)
+@Tag("soak")
 class DumpLogIT {
     private static final int RECORDS = 400;
     private static final String FIRST_SEGMENT = "00000000000000000000";

@@ -3,6 +3,7 @@ package io.splashdam.tests.kafka.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.tests.kafka.clients.ForeignProgram.Outcome;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * all ways to reset offsets.
  */
 @Timeout(180)
+@Tag("soak")
 class KafkaGroupToolsIT {
     private static final String TOPIC = "lines";
     private static final int RECORDS = 10;

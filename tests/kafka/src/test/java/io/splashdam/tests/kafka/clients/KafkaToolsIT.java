@@ -2,6 +2,7 @@ package io.splashdam.tests.kafka.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.tests.kafka.clients.ForeignProgram.Outcome;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * manually.
  */
 @Timeout(180)
+@Tag("soak")
 class KafkaToolsIT {
     @TempDir
     Path directory;

@@ -3,6 +3,7 @@ package io.splashdam.tests.kafka.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.tests.kafka.clients.ForeignProgram.Outcome;
 import java.nio.file.Path;
@@ -76,6 +77,7 @@ class TransactionVersionIT {
         }
     }
 
+    @Tag("soak")
     @Test
     void fixedFeaturesCannotBeChanged() throws Exception {
         Outcome group = features("downgrade", "--feature", "group.version=0");
