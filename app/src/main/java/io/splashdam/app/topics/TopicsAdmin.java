@@ -1,5 +1,7 @@
 package io.splashdam.app.topics;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import io.splashdam.app.topics.DescribedTopic.DescribedPartition;
 import io.splashdam.shell.KafkaFailures;
 import java.util.Collection;
@@ -53,18 +55,28 @@ final class TopicsAdmin {
                 .toList();
     }
 
+    /** @param replicas the brokers of each partition; if it is empty, the counts apply */
     void create(
             String topic,
             @Nullable Integer partitions,
             @Nullable Short replicationFactor,
+            List<List<Integer>> replicas,
             Map<String, String> configs) {
-        var created = new NewTopic(topic, Optional.ofNullable(partitions), Optional.ofNullable(replicationFactor))
-                .configs(configs);
+        NewTopic created = replicas.isEmpty()
+                ? new NewTopic(topic, Optional.ofNullable(partitions), Optional.ofNullable(replicationFactor))
+                : new NewTopic(topic, IntStream.range(0, replicas.size()).boxed().collect(Collectors.toMap(i -> i, replicas::get)));
+        created.configs(configs);
         KafkaFailures.await(admin.createTopics(List.of(created)).all(), "creating topic '" + topic + "'", bootstrap);
     }
 
-    void setPartitions(String topic, int partitions) {
-        var increase = Map.of(topic, NewPartitions.increaseTo(partitions));
+    /** @param replicas the brokers of the existing and the new partitions, or empty */
+    void setPartitions(String topic, int partitions, List<List<Integer>> replicas) {
+        NewPartitions added = NewPartitions.increaseTo(partitions);
+        if (!replicas.isEmpty()) {
+            int existing = describe(List.of(topic)).get(0).partitionCount();
+            added = NewPartitions.increaseTo(partitions, replicas.stream().skip(existing).toList());
+        }
+        var increase = Map.of(topic, added);
         KafkaFailures.await(admin.createPartitions(increase).all(), "adding partitions to '" + topic + "'", bootstrap);
     }
 

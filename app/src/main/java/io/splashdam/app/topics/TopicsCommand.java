@@ -1,5 +1,6 @@
 package io.splashdam.app.topics;
 
+import java.util.stream.Stream;
 import io.splashdam.app.topics.DescribedTopic.DescribedPartition;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  splashdam topics --create --topic orders --partitions 6",
             "  splashdam topics --create --topic payments --replication-factor 3",
+            "  splashdam topics --create --topic audit --replica-assignment 1:2,2:3",
             "  splashdam topics --create --topic clicks --config durability=os --if-not-exists",
             "  splashdam topics --list",
             "  splashdam topics --describe --topic 'orders.*' -o json",
@@ -76,6 +78,13 @@ public final class TopicsCommand implements Callable<Integer> {
 
     @Option(names = "--replication-factor", paramLabel = "COUNT", description = "Number of replicas of each partition.")
     private @Nullable Short replicationFactor;
+
+    @Option(
+            names = "--replica-assignment",
+            paramLabel = "ID:ID,ID:ID",
+            description = "The brokers of each partition, the preferred leader first. For --alter, only those of the"
+                    + " new partitions are used.")
+    private @Nullable String assignment;
 
     @Option(names = "--config", paramLabel = "KEY=VALUE", description = "Setting of the new topic. Repeatable.")
     private Map<String, String> configs = new LinkedHashMap<>();
@@ -142,7 +151,10 @@ public final class TopicsCommand implements Callable<Integer> {
         if (!action.create && replicationFactor != null) {
             throw CommandFailure.usage(
                     "--replication-factor can only be used with --create",
-                    "kafka-reassign-partitions changes the replicas of a topic");
+                    "`splashdam reassign` changes the replicas of a topic");
+        }
+        if (assignment != null) {
+            validateAssignment(assignment);
         }
         if (partitions != null && partitions < 1) {
             throw CommandFailure.usage("--partitions " + partitions + " is too small", "it must be at least 1");
@@ -158,10 +170,39 @@ public final class TopicsCommand implements Callable<Integer> {
         }
     }
 
+    private void validateAssignment(String text) {
+        if (!text.matches("\\d{1,9}([:,]\\d{1,9})*+")) {
+            throw CommandFailure.usage(
+                    "--replica-assignment '" + text + "' is invalid",
+                    "separate broker ids with colons and partitions with commas, as in 1:2,2:3");
+        }
+        if (action.create ? partitions != null || replicationFactor != null : !action.alter) {
+            throw CommandFailure.usage(
+                    "--replica-assignment does not go with the other options",
+                    "use it with --alter, or with --create instead of --partitions and --replication-factor");
+        }
+        if (partitions != null && replicas().size() != partitions) {
+            throw CommandFailure.usage(
+                    "--replica-assignment has " + replicas().size() + " partitions, but --partitions is " + partitions,
+                    "list the existing partitions too");
+        }
+    }
+
+    /** Returns the brokers of each partition, or an empty list if the cluster chooses them. */
+    private List<List<Integer>> replicas() {
+        return assignment == null
+                ? List.of()
+                : Stream.of(assignment.split(",", -1))
+                        .map(ids -> Stream.of(ids.split(":", -1))
+                                .map(Integer::valueOf)
+                                .toList())
+                        .toList();
+    }
+
     private void create(TopicsAdmin topics) {
         String name = String.valueOf(topic);
         try {
-            topics.create(name, partitions, replicationFactor, configs);
+            topics.create(name, partitions, replicationFactor, replicas(), configs);
         } catch (CommandFailure failure) {
             if (failure.exitCode() != ExitCode.CONFLICT) {
                 throw failure;
@@ -181,7 +222,7 @@ public final class TopicsCommand implements Callable<Integer> {
     private void alter(TopicsAdmin topics) {
         List<String> names = existing(topics);
         int count = partitions == null ? 0 : partitions;
-        names.forEach(name -> topics.setPartitions(name, count));
+        names.forEach(name -> topics.setPartitions(name, count, replicas()));
         output.report(terminal, "altered", names);
     }
 
