@@ -57,6 +57,13 @@ final class Advisor {
                     "no leader for " + names(cluster.offline()),
                     "start the last in-sync or eligible replicas; if they are lost, `splashdam elect-leaders --election-type unclean` gives up their latest records");
         }
+        if (!cluster.underMinInSync().isEmpty()) {
+            add(
+                    "under-min-isr",
+                    "fewer replicas than min.insync.replicas are in sync for " + names(cluster.underMinInSync())
+                            + ", so writes with acks=all fail and consumers get nothing new",
+                    "bring the other replicas back; lowering min.insync.replicas with `splashdam configs` resumes writes with fewer copies");
+        }
         cluster.brokers().stream()
                 .filter(broker -> !broker.online())
                 .forEach(broker -> add(
@@ -65,16 +72,7 @@ final class Advisor {
                         "start it, or remove it with `splashdam "
                                 + (broker.replicas() > 0 ? "reassign --away-from " : "cluster --unregister ")
                                 + broker.id() + "`"));
-        Set<Integer> online = cluster.online();
-        List<PartitionState> lagging = cluster.underReplicated().stream()
-                .filter(p -> online.containsAll(p.replicas()))
-                .toList();
-        if (!lagging.isEmpty()) {
-            add(
-                    "lagging",
-                    "running brokers are behind with " + names(lagging),
-                    "wait for them; if `splashdam verify-replicas` shows a growing lag, check their disks and logs");
-        }
+        new TreeSet<>(cluster.online()).forEach(this::checkLag);
         Set<Integer> unregistered = new TreeSet<>();
         cluster.partitions().forEach(p -> unregistered.addAll(p.replicas()));
         cluster.brokers().forEach(broker -> unregistered.remove(broker.id()));
@@ -83,6 +81,24 @@ final class Advisor {
                     "unknown-broker",
                     "replicas are assigned to the unknown brokers " + unregistered,
                     "start them, or run `splashdam reassign --away-from " + Words.ids(unregistered) + "`");
+        }
+    }
+
+    private void checkLag(int broker) {
+        List<PartitionState> lagging = cluster.laggingOn(broker);
+        if (lagging.isEmpty()) {
+            return;
+        }
+        String finding = "broker " + broker + " is behind with " + names(lagging);
+        if (cluster.quorum().state().equals(QuorumStatus.UNAVAILABLE)) {
+            add("lagging", finding, "it can only rejoin the in-sync replicas when there is a controller");
+        } else if (cluster.stalled().contains(broker)) {
+            add(
+                    "stalled",
+                    finding + ", and makes no progress",
+                    "read its log and `splashdam state-changes`; check its disk, its connections to the leaders, and throttles");
+        } else {
+            add("lagging", finding, "it is catching up; `splashdam verify-replicas` shows the lag");
         }
     }
 

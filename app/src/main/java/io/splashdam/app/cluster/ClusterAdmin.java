@@ -1,5 +1,11 @@
 package io.splashdam.app.cluster;
 
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.TopicPartition;
 import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
 import io.splashdam.app.layout.ClusterReader;
 import io.splashdam.app.layout.PartitionState;
@@ -24,6 +30,8 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Reads the state of a cluster through Kafka's admin client. Needs one broker, but no controller. */
 final class ClusterAdmin {
+    private static final long WATCH_MS = 2_000;
+
     private final Admin admin;
     private final ClusterReader cluster;
     private final int requestTimeoutMs;
@@ -41,17 +49,49 @@ final class ClusterAdmin {
                 List.copyOf(cluster.partitions(cluster.topics()).values());
         List<BrokerRow> brokers = brokers(nodes, partitions);
         // The quorum comes late, because this request blocks its connection while there is no controller.
+        Map<String, Integer> minInSync = minInSync(partitions, brokers);
         QuorumStatus quorum = quorum();
-        var basic = new Observation(id, brokers, quorum, partitions, Map.of(), List.of());
+        var basic = new Observation(id, brokers, quorum, partitions, Map.of(), List.of(), minInSync, Set.of());
         if (quorum.state().equals(QuorumStatus.UNAVAILABLE)) {
             return basic;
         }
         try {
             return new Observation(
-                    id, brokers, quorum, partitions, cluster.reassignments(), cluster.throttledReplicas());
+                    id, brokers, quorum, partitions, cluster.reassignments(), cluster.throttledReplicas(), minInSync, stalled(basic));
         } catch (CommandFailure deniedOrTimedOut) {
             return basic;
         }
+    }
+
+    private Map<String, Integer> minInSync(List<PartitionState> partitions, List<BrokerRow> brokers) {
+        boolean isAnyDown = !brokers.stream().allMatch(BrokerRow::online);
+        Set<String> topics = partitions.stream()
+                .filter(p -> isAnyDown || p.isr().size() < p.replicas().size())
+                .map(PartitionState::topic)
+                .collect(Collectors.toSet());
+        try {
+            return cluster.minInSyncReplicas(topics);
+        } catch (CommandFailure deniedOrTimedOut) {
+            return Map.of();
+        }
+    }
+
+    /** Watches the brokers that are behind. Progress is a replica that changes its size or gets in sync. */
+    private Set<Integer> stalled(Observation before) {
+        Set<Integer> stalled = new TreeSet<>(before.online());
+        stalled.removeIf(broker -> before.laggingOn(broker).isEmpty());
+        if (stalled.isEmpty()) {
+            return stalled;
+        }
+        ReplicaSizes first = cluster.sizes(stalled);
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_MS));
+        ReplicaSizes second = cluster.sizes(stalled);
+        Map<TopicPartition, PartitionState> after = cluster.partitionsOfTopicsIn(
+                before.underReplicated().stream().map(PartitionState::id).toList());
+        stalled.removeIf(broker -> before.laggingOn(broker).stream()
+                .anyMatch(p -> first.of(p.id(), broker) != second.of(p.id(), broker)
+                        || after.getOrDefault(p.id(), p).isr().contains(broker)));
+        return stalled;
     }
 
     private List<BrokerRow> brokers(Collection<Node> nodes, List<PartitionState> partitions) {

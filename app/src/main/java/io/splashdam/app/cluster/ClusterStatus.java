@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a cluster. {@code -o json} prints exactly these fields.
  *
  * @param underReplicated partitions with a leader, of which some replicas are not in sync
+ * @param underMinInSync partitions with a leader and fewer in-sync replicas than {@code min.insync.replicas}
  * @param offline partitions without a leader, or whose leader does not respond
  * @param problems one phrase for each problem; empty if the cluster is healthy
  * @param advice what to do about the problems, and about risks that do not affect the exit code
@@ -20,6 +21,7 @@ record ClusterStatus(
         QuorumStatus quorum,
         int partitionCount,
         List<PartitionState> underReplicated,
+        List<PartitionState> underMinInSync,
         List<PartitionState> offline,
         List<Reassignment> reassignments,
         Skew skew,
@@ -55,14 +57,17 @@ record ClusterStatus(
                 .forEach(broker -> problems.add("broker " + broker.id() + " is " + broker.state()));
         List<PartitionState> offline = cluster.offline();
         List<PartitionState> underReplicated = cluster.underReplicated();
+        List<PartitionState> underMinInSync = cluster.underMinInSync();
         addCount(problems, offline.size(), "offline");
         addCount(problems, underReplicated.size(), "under-replicated");
+        addCount(problems, underMinInSync.size(), "below min.insync.replicas");
         return new ClusterStatus(
                 cluster.clusterId(),
                 cluster.brokers(),
                 cluster.quorum(),
                 cluster.partitions().size(),
                 underReplicated,
+                underMinInSync,
                 offline,
                 List.copyOf(cluster.reassignments().values()),
                 Skew.of(cluster.brokers()),

@@ -1,5 +1,7 @@
 package io.splashdam.app.cluster;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
 import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
 import io.splashdam.app.layout.PartitionState;
 import io.splashdam.shell.Table;
@@ -68,16 +70,17 @@ final class ClusterTables {
     }
 
     private void printPartitions(ClusterStatus status) {
-        List<PartitionState> all = new ArrayList<>(status.offline());
-        all.addAll(status.underReplicated());
+        Map<PartitionState, String> states = new LinkedHashMap<>();
+        status.offline().forEach(p -> states.put(p, "offline"));
+        status.underMinInSync().forEach(p -> states.put(p, "under-min-isr"));
+        status.underReplicated().forEach(p -> states.putIfAbsent(p, "under-replicated"));
+        List<PartitionState> all = List.copyOf(states.keySet());
         var table = new Table("TOPIC", "PARTITION", "STATE", "LEADER", "REPLICAS", "IN-SYNC", "ELIGIBLE");
-        for (int i = 0; i < Math.min(all.size(), MAX_PARTITION_ROWS); i++) {
-            PartitionState p = all.get(i);
-            String state = i < status.offline().size() ? "offline" : "under-replicated";
+        for (PartitionState p : all.subList(0, Math.min(all.size(), MAX_PARTITION_ROWS))) {
             table.row(
                     p.topic(),
                     p.partition(),
-                    state,
+                    states.get(p),
                     p.leader() < 0 ? "none" : p.leader(),
                     Words.ids(p.replicas()),
                     Words.ids(p.isr()),

@@ -10,14 +10,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
-/** What was read from a cluster. Reassignments and throttles are empty if they could not be read. */
+/**
+ * What was read from a cluster. Reassignments, throttles and minimums are empty if they could not be read.
+ *
+ * @param minInSync {@code min.insync.replicas} of the topics that lack replicas
+ * @param stalled the running brokers that are behind, and made no progress while they were watched
+ */
 record Observation(
         String clusterId,
         List<BrokerRow> brokers,
         QuorumStatus quorum,
         List<PartitionState> partitions,
         Map<TopicPartition, Reassignment> reassignments,
-        List<ThrottledReplicas> throttles) {
+        List<ThrottledReplicas> throttles,
+        Map<String, Integer> minInSync,
+        Set<Integer> stalled) {
     Set<Integer> online() {
         return brokers.stream().filter(BrokerRow::online).map(BrokerRow::id).collect(Collectors.toSet());
     }
@@ -34,6 +41,25 @@ record Observation(
                 .filter(p -> online.contains(p.leader()))
                 .filter(p -> p.isr().size() < factorOf(p) || !online.containsAll(p.isr()))
                 .toList();
+    }
+
+    /** Returns the partitions that refuse writes with {@code acks=all}, and commit nothing. */
+    List<PartitionState> underMinInSync() {
+        Set<Integer> online = online();
+        return partitions.stream()
+                .filter(p -> online.contains(p.leader()))
+                .filter(p -> p.isr().stream().filter(online::contains).count()
+                        < Math.min(minInSync.getOrDefault(p.topic(), 1), p.replicas().size()))
+                .toList();
+    }
+
+    /** Returns the under-replicated partitions in which a running broker is not in sync. */
+    List<PartitionState> laggingOn(int broker) {
+        return online().contains(broker)
+                ? underReplicated().stream()
+                        .filter(p -> p.replicas().contains(broker) && !p.isr().contains(broker))
+                        .toList()
+                : List.of();
     }
 
     private int factorOf(PartitionState partition) {

@@ -122,19 +122,16 @@ public final class ClusterReader {
 
     /** Returns the running reassignments from the active controller, sorted. A single node has none. */
     public Map<TopicPartition, Reassignment> reassignments() {
-        var listed = admin.listPartitionReassignments().reassignments();
         Map<TopicPartition, Reassignment> running = new TreeMap<>(TopicOffsets.BY_NAME);
-        if (!(KafkaFailures.failureOf(listed) instanceof UnsupportedVersionException)) {
-            await(listed, "listing reassignments")
-                    .forEach((id, each) -> running.put(
-                            id,
-                            new Reassignment(
-                                    id.topic(),
-                                    id.partition(),
-                                    each.replicas(),
-                                    each.addingReplicas(),
-                                    each.removingReplicas())));
-        }
+        await(admin.listPartitionReassignments().reassignments(), "listing reassignments")
+                .forEach((id, each) -> running.put(
+                        id,
+                        new Reassignment(
+                                id.topic(),
+                                id.partition(),
+                                each.replicas(),
+                                each.addingReplicas(),
+                                each.removingReplicas())));
         return running;
     }
 
@@ -167,6 +164,13 @@ public final class ClusterReader {
             }
         });
         return configs;
+    }
+
+    /** Returns {@code min.insync.replicas} by topic. */
+    public Map<String, Integer> minInSyncReplicas(Collection<String> topics) {
+        Map<String, Integer> minimums = new TreeMap<>();
+        configs(topics).forEach((topic, config) -> minimums.put(topic, Integer.valueOf(config.get("min.insync.replicas").value())));
+        return minimums;
     }
 
     /** Returns the lists of throttled replicas of all topics, except for empty lists. */

@@ -1,5 +1,6 @@
 package io.splashdam.app.reassign;
 
+import java.util.Map;
 import io.splashdam.app.layout.ClusterReader;
 import io.splashdam.app.layout.ReplicaSizes;
 import io.splashdam.shell.CommandFailure;
@@ -44,16 +45,10 @@ final class Execution {
     void warnOfRejectedWrites(List<Move> moves) {
         List<Move> copying =
                 moves.stream().filter(move -> !move.adding().isEmpty()).toList();
-        var configs = polling.get(() -> cluster.configs(
+        Map<String, Integer> minimums = polling.get(() -> cluster.minInSyncReplicas(
                 copying.stream().map(move -> move.id().topic()).distinct().toList()));
         List<TopicPartition> blocked = copying.stream()
-                .filter(move -> {
-                    Config config = configs.get(move.id().topic());
-                    return config != null
-                            && move.from().size()
-                                    < Integer.parseInt(
-                                            config.get("min.insync.replicas").value());
-                })
+                .filter(move -> move.from().size() < minimums.getOrDefault(move.id().topic(), 1))
                 .map(Move::id)
                 .toList();
         if (!blocked.isEmpty()) {

@@ -2,6 +2,8 @@ package io.splashdam.app.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
+import java.util.HashSet;
 import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
 import io.splashdam.app.layout.PartitionState;
 import io.splashdam.app.layout.Reassignment;
@@ -19,6 +21,8 @@ class AdvisorTest {
     private final List<BrokerRow> brokers = new ArrayList<>(List.of(online(1, 1, 0), online(2, 1, 0), online(3, 1, 0)));
     private final Map<TopicPartition, Reassignment> running = new HashMap<>();
     private final List<ThrottledReplicas> throttles = new ArrayList<>();
+    private final Map<String, Integer> minInSync = new HashMap<>();
+    private final Set<Integer> stalled = new HashSet<>();
     private int voters = 3;
 
     @Test
@@ -55,6 +59,23 @@ class AdvisorTest {
     }
 
     @Test
+    void waitingIsNotAdvisedForABrokerWithoutProgress() {
+        stalled.add(3);
+
+        assertThat(kinds(status(1, ALL, List.of(1, 2)))).containsExactly("stalled");
+    }
+
+    @Test
+    void partitionsBelowTheMinimumAreFlagged() {
+        minInSync.put("t", 2);
+
+        assertThat(status(1, ALL, List.of(1, 2)).underMinInSync()).isEmpty();
+        assertThat(status(1, List.of(1), List.of(1)).underMinInSync()).isEmpty();
+        assertThat(status(1, ALL, List.of(1)).problems()).contains("1 partition is below min.insync.replicas");
+        assertThat(kinds(status(1, ALL, List.of(1)))).containsExactly("under-min-isr", "lagging", "lagging");
+    }
+
+    @Test
     void reassignmentIsNoProblemButItsThrottleMustNotRemain() {
         throttles.add(new ThrottledReplicas("t", ThrottledReplicas.FOLLOWERS, List.of("0:3")));
         assertThat(kinds(status(1, ALL, ALL))).containsExactly("throttled");
@@ -70,7 +91,7 @@ class AdvisorTest {
                 .toList();
         var quorum = new QuorumStatus(QuorumStatus.AVAILABLE, 1, 1, 1, members);
         var partition = new PartitionState("t", 0, leader, replicas, isr, List.of());
-        return ClusterStatus.of(new Observation("id", brokers, quorum, List.of(partition), running, throttles));
+        return ClusterStatus.of(new Observation("id", brokers, quorum, List.of(partition), running, throttles, minInSync, stalled));
     }
 
     private static BrokerRow online(int id, long leaders, long bytes) {
