@@ -1,5 +1,6 @@
 package io.splashdam.app;
 
+import org.slf4j.helpers.NOP_FallbackServiceProvider;
 import io.splashdam.shell.Terminal;
 import java.util.Set;
 
@@ -12,9 +13,7 @@ public final class Main {
 
     /** Runs a command and ends the process with its exit code. */
     public static void main(String[] args) {
-        if (args.length == 0 || !LOGGING.contains(args[0])) {
-            silenceClients();
-        }
+        chooseLogging(args.length == 0 ? "" : args[0]);
         System.exit(run(Terminal.system(), args));
     }
 
@@ -26,12 +25,14 @@ public final class Main {
     }
 
     /**
-     * Disables the log of Kafka's clients, because the commands report errors more clearly. SPLASHDAM_LOG=on enables
-     * it.
+     * Other commands than {@link #LOGGING} have no log, because they report errors more clearly than Kafka's clients.
+     * SPLASHDAM_LOG=on enables it.
      */
-    private static void silenceClients() {
-        if (System.getenv("SPLASHDAM_LOG") == null && System.getProperty("slf4j.provider") == null) {
-            System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+    static void chooseLogging(String command) {
+        if (System.getProperty("slf4j.provider") == null) {
+            boolean logs = LOGGING.contains(command) || System.getenv("SPLASHDAM_LOG") != null;
+            Class<?> provider = logs ? AdjustableLogging.class : NOP_FallbackServiceProvider.class;
+            System.setProperty("slf4j.provider", provider.getName());
             System.setProperty("slf4j.internal.verbosity", "ERROR");
         }
     }

@@ -31,6 +31,7 @@ final class TrainingRun {
      * @param args the data directory of the broker, which the caller deletes
      */
     public static void main(String[] args) throws IOException, InterruptedException {
+        Main.chooseLogging("broker");
         var out = new PipedOutputStream();
         var lines = new Scanner(new PipedInputStream(out), StandardCharsets.UTF_8);
         var terminal = new Terminal(

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.util.Optional;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import io.splashdam.broker.Splashdam;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -263,7 +266,23 @@ class AdministrationIT {
     }
 
     @Test
-    void loggersAreReadOnly() throws Exception {
+    void onlyThePresentAssignmentIsAccepted() throws Exception {
+        create("t", 3);
+
+        var results = admin.alterPartitionReassignments(Map.of(
+                        new TopicPartition("t", 0), Optional.of(new NewPartitionReassignment(List.of(node))),
+                        new TopicPartition("t", 1), Optional.of(new NewPartitionReassignment(List.of(node, 9))),
+                        new TopicPartition("t", 2), Optional.empty()))
+                .values();
+
+        results.get(new TopicPartition("t", 0)).get();
+        assertFails(results.get(new TopicPartition("t", 1)), InvalidReplicaAssignmentException.class);
+        assertFails(results.get(new TopicPartition("t", 2)), NoReassignmentInProgressException.class);
+        assertThat(admin.listPartitionReassignments().reassignments().get()).isEmpty();
+    }
+
+    @Test
+    void loggersOfAnotherBackEndAreReadOnly() throws Exception {
         ConfigResource loggers = new ConfigResource(ConfigResource.Type.BROKER_LOGGER, String.valueOf(node));
         var config = admin.describeConfigs(List.of(loggers)).all().get().get(loggers);
         assertThat(config.get("io.splashdam.server.net").value()).isNotBlank();

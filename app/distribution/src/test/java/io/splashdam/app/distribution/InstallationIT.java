@@ -50,6 +50,14 @@ class InstallationIT {
                 Process topics = start("topics", "--create", "--topic", topic, "--bootstrap", bootstrap);
                 assertThat(topics.waitFor()).isZero();
             }
+            Process level = start(
+                    "configs",
+                    "--alter",
+                    "--broker-logger=1",
+                    "--add-config=io.splashdam=ERROR",
+                    "--bootstrap",
+                    bootstrap);
+            assertThat(lineBeginningWith("io.splashdam", level)).containsPattern("INFO +ERROR");
             runApplication(bootstrap);
             broker.destroy();
             assertThat(broker.waitFor()).isZero();

@@ -212,7 +212,7 @@ public final class ApiRouter implements FrameHandler {
     }
 
     private void routeConfigs(Broker broker) {
-        var changes = new ConfigChanges(broker.topics(), broker.brokers(), broker.groupSettings());
+        var changes = new ConfigChanges(broker.topics(), broker.brokers(), broker.groupSettings(), broker.image().nodeId());
         route(32, DescribeConfigsRequestData.class, new DescribeConfigs(listener, images, broker.dynamicConfig()));
         route(33, AlterConfigsRequestData.class, new AlterConfigs(changes));
         route(44, IncrementalAlterConfigsRequestData.class, new IncrementalAlterConfigs(changes));
@@ -236,6 +236,8 @@ public final class ApiRouter implements FrameHandler {
         Controller controller = broker.controller();
         route(18, ApiVersionsRequestData.class, new ApiVersions(images, apis));
         route(43, ElectLeadersRequestData.class, new ElectLeaders(images));
+        route(45, ApiMessage.class, new Reassignments(images));
+        route(46, ApiMessage.class, new Reassignments(images));
         route(55, DescribeQuorumRequestData.class, new DescribeQuorum(listener, images, controller, broker.clock()));
         route(57, UpdateFeaturesRequestData.class, new UpdateFeatures(images, controller));
         route(60, DescribeClusterRequestData.class, new DescribeCluster(listener));

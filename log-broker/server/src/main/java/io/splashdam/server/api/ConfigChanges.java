@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Changes the configs of topics, brokers and groups for {@link AlterConfigs} and {@link IncrementalAlterConfigs}.
  * Thread-safe.
  */
-record ConfigChanges(Topics topics, BrokerConfigChanges brokers, GroupConfigChanges groupSettings) {
+record ConfigChanges(Topics topics, BrokerConfigChanges brokers, GroupConfigChanges groupSettings, int nodeId) {
 
     /** The result of a change. The message is empty if it was successful. */
     record Result(ErrorCode error, String message) {
@@ -46,6 +46,7 @@ record ConfigChanges(Topics topics, BrokerConfigChanges brokers, GroupConfigChan
         CompletableFuture<Outcome> change = switch (type) {
             case ConfigResources.TOPIC -> topics.onBehalfOf(caller).alterConfigs(name, changes, validateOnly);
             case ConfigResources.BROKER -> brokers.onBehalfOf(caller).alterConfigs(name, changes, validateOnly);
+            case ConfigResources.BROKER_LOGGER -> loggerOutcome(alterLoggers(name, changes, validateOnly));
             default -> groupSettings.onBehalfOf(caller).alterConfigs(name, changes, validateOnly);
         };
         EventLine event =
@@ -64,10 +65,22 @@ record ConfigChanges(Topics topics, BrokerConfigChanges brokers, GroupConfigChan
         CompletableFuture<Outcome> change = switch (type) {
             case ConfigResources.TOPIC -> topics.onBehalfOf(caller).replaceConfigs(name, configs, validateOnly);
             case ConfigResources.BROKER -> brokers.onBehalfOf(caller).replaceConfigs(name, configs, validateOnly);
+            case ConfigResources.BROKER_LOGGER -> loggerOutcome("Change log levels with IncrementalAlterConfigs.");
             default -> groupSettings.onBehalfOf(caller).replaceConfigs(name, configs, validateOnly);
         };
         EventLine event = event(type, name, configs.keySet());
         return change.thenApply(outcome -> Result.of(AuditEvents.record(permissions, event, validateOnly, outcome)));
+    }
+
+    private @Nullable String alterLoggers(String broker, List<ConfigChange> changes, boolean validateOnly) {
+        return broker.equals(String.valueOf(nodeId))
+                ? Loggers.alter(changes, validateOnly)
+                : "This is broker " + nodeId + ", which cannot change the loggers of broker '" + broker + "'.";
+    }
+
+    private static CompletableFuture<Outcome> loggerOutcome(@Nullable String problem) {
+        return CompletableFuture.completedFuture(
+                problem == null ? new Outcome(ErrorCode.NONE, "", null) : new Outcome(ErrorCode.INVALID_REQUEST, problem, null));
     }
 
     private static @Nullable Result check(byte type, String name, Permissions permissions) {
@@ -77,8 +90,7 @@ record ConfigChanges(Topics topics, BrokerConfigChanges brokers, GroupConfigChan
         }
         return switch (type) {
             case ConfigResources.TOPIC -> checkTopicName(name);
-            case ConfigResources.BROKER, ConfigResources.GROUP -> null;
-            case ConfigResources.BROKER_LOGGER -> new Result(ErrorCode.INVALID_REQUEST, Loggers.NOT_CHANGEABLE);
+            case ConfigResources.BROKER, ConfigResources.BROKER_LOGGER, ConfigResources.GROUP -> null;
             default -> new Result(ErrorCode.INVALID_REQUEST, ConfigResources.unsupported(type));
         };
     }
@@ -95,7 +107,12 @@ record ConfigChanges(Topics topics, BrokerConfigChanges brokers, GroupConfigChan
 
     /** The values are left out, because they may be secrets. */
     private static EventLine event(byte type, String name, Collection<String> keys) {
-        String typeName = type == ConfigResources.TOPIC ? "TOPIC" : type == ConfigResources.BROKER ? "BROKER" : "GROUP";
+        String typeName = switch (type) {
+            case ConfigResources.TOPIC -> "TOPIC";
+            case ConfigResources.BROKER -> "BROKER";
+            case ConfigResources.BROKER_LOGGER -> "BROKER_LOGGER";
+            default -> "GROUP";
+        };
         return EventLine.of("config.changed")
                 .with("type", typeName)
                 .with("name", name)

@@ -1,5 +1,13 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.config.ConfigChange;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 import io.splashdam.broker.config.ConfigDescription;
 import io.splashdam.broker.config.ConfigDescription.Synonym;
 import io.splashdam.broker.config.ConfigSource;
@@ -9,17 +17,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The levels of the broker's loggers, as DescribeConfigs returns them (KIP-412). They are read-only, because SLF4J has
- * no means to change them: that depends on the logging back end of the application.
- */
+/** Describes and changes the levels of the broker's loggers (KIP-412). A change lasts until the process ends. */
 final class Loggers {
-    static final String NOT_CHANGEABLE =
-            "The broker cannot change log levels. Set SPLASHDAM_LOG or change the configuration of the logging"
-                    + " back end, and restart the broker.";
+    private static final String ROOT = "root";
 
     private static final List<String> NAMES = List.of(
-            Logger.ROOT_LOGGER_NAME,
+            ROOT,
+            "io.splashdam",
             "io.splashdam.server.api",
             "io.splashdam.broker",
             "io.splashdam.broker.controller",
@@ -33,20 +37,67 @@ final class Loggers {
 
     static List<ConfigDescription> describe() {
         List<ConfigDescription> descriptions = new ArrayList<>();
-        for (String name : NAMES) {
-            String level = level(LoggerFactory.getLogger(name));
+        for (String name : names()) {
+            String level = level(LoggerFactory.getLogger(inSlf4j(name)));
             ConfigSource source = ConfigSource.DYNAMIC_BROKER_LOGGER;
             descriptions.add(new ConfigDescription(
                     name,
                     level,
                     source,
                     ConfigType.STRING,
-                    true,
+                    !(LoggerFactory.getILoggerFactory() instanceof LogLevels),
                     false,
                     List.of(new Synonym(name, level, source)),
                     "The lowest level that this logger writes."));
         }
         return descriptions;
+    }
+
+    /** Applies all changes, or none. Returns the problem, or null if there is none. */
+    static @Nullable String alter(List<ConfigChange> changes, boolean validateOnly) {
+        if (!(LoggerFactory.getILoggerFactory() instanceof LogLevels levels)) {
+            return "The broker runs inside a program, whose logging back end controls the levels. Change them there.";
+        }
+        Set<String> names = names();
+        Map<String, @Nullable Level> wanted = new LinkedHashMap<>();
+        for (ConfigChange change : changes) {
+            String name = change.name();
+            if (names.stream().noneMatch(each -> each.equals(name) || each.startsWith(name + "."))) {
+                return "There is no logger '" + name + "'. Describe the loggers of the broker to see their names.";
+            }
+            Level level = parse(change);
+            if (level == null && change.op() != ConfigChange.Op.DELETE) {
+                return name + "=" + change.value() + ": set TRACE, DEBUG, INFO, WARN or ERROR, or delete the level.";
+            }
+            wanted.put(inSlf4j(name), level);
+        }
+        if (!validateOnly) {
+            wanted.forEach(levels::set);
+        }
+        return null;
+    }
+
+    private static @Nullable Level parse(ConfigChange change) {
+        // Kafka has the level FATAL, and SLF4J does not.
+        String name = "FATAL".equalsIgnoreCase(change.value()) ? "ERROR" : change.value();
+        return Arrays.stream(Level.values())
+                .filter(level ->
+                        change.op() == ConfigChange.Op.SET && level.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Set<String> names() {
+        Set<String> names = new TreeSet<>(NAMES);
+        if (LoggerFactory.getILoggerFactory() instanceof LogLevels levels) {
+            names.addAll(levels.names());
+            names.remove(Logger.ROOT_LOGGER_NAME);
+        }
+        return names;
+    }
+
+    private static String inSlf4j(String name) {
+        return name.equals(ROOT) ? Logger.ROOT_LOGGER_NAME : name;
     }
 
     private static String level(Logger logger) {

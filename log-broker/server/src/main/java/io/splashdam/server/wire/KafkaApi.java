@@ -185,12 +185,7 @@ enum KafkaApi {
     /** Returns whether the API is only served by the brokers of a cluster. */
     boolean requiresCluster() {
         return switch (this) {
-            case ALTER_PARTITION_REASSIGNMENTS,
-                    LIST_PARTITION_REASSIGNMENTS,
-                    UNREGISTER_BROKER,
-                    ADD_RAFT_VOTER,
-                    REMOVE_RAFT_VOTER,
-                    UNREGISTER_CONTROLLER -> true;
+            case UNREGISTER_BROKER, ADD_RAFT_VOTER, REMOVE_RAFT_VOTER, UNREGISTER_CONTROLLER -> true;
             default -> false;
         };
     }

@@ -11,7 +11,7 @@ public final class SupportedApis {
     /** All APIs, as a broker in a cluster supports them. */
     public static final SupportedApis ALL = new SupportedApis(true);
 
-    /** The APIs of a single node, which has no replicas to reassign and no nodes to add or remove. */
+    /** The APIs of a single node, which has no nodes to add or remove. */
     public static final SupportedApis SINGLE_NODE = new SupportedApis(false);
 
     /**

@@ -1,0 +1,70 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicImage;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignablePartitionResponse;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignableTopicResponse;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/**
+ * AlterPartitionReassignments (key 45), versions 0 and 1, and ListPartitionReassignments (key 46), version 0 (KIP-455).
+ *
+ * <p>This class serves a single node, where the only valid assignment is the present one. In a cluster, the controller
+ * responds ({@link ForwardedApi}).
+ *
+ * <p>Requires ALTER on the cluster, or DESCRIBE for the list.
+ */
+record Reassignments(Supplier<ClusterImage> images) implements RequestHandler<ApiMessage> {
+    @Override
+    public CompletionStage<? extends ApiMessage> handle(ApiMessage request, RequestContext requestContext) {
+        ApiMessage unauthorized = ForwardedApi.authorize(request, requestContext);
+        if (unauthorized != null) {
+            return Futures.completed(unauthorized);
+        }
+        return Futures.completed(
+                request instanceof AlterPartitionReassignmentsRequestData alter
+                        ? altered(alter, images.get())
+                        : new ListPartitionReassignmentsResponseData().setErrorMessage(null));
+    }
+
+    private static ApiMessage altered(AlterPartitionReassignmentsRequestData request, ClusterImage image) {
+        var response = new AlterPartitionReassignmentsResponseData()
+                .setAllowReplicationFactorChange(request.allowReplicationFactorChange())
+                .setErrorMessage(null);
+        for (var topic : request.topics()) {
+            var partitions = topic.partitions().stream()
+                    .map(partition -> altered(topic.name(), partition, image))
+                    .toList();
+            response.responses()
+                    .add(new ReassignableTopicResponse().setName(topic.name()).setPartitions(partitions));
+        }
+        return response;
+    }
+
+    private static ReassignablePartitionResponse altered(
+            String name, ReassignablePartition wanted, ClusterImage image) {
+        var result = new ReassignablePartitionResponse().setPartitionIndex(wanted.partitionIndex());
+        TopicImage topic = image.topic(name);
+        if (topic == null || wanted.partitionIndex() < 0 || wanted.partitionIndex() >= topic.partitions()) {
+            return result.setErrorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code())
+                    .setErrorMessage("There is no such partition.");
+        }
+        if (wanted.replicas() == null) {
+            return result.setErrorCode(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS.code())
+                    .setErrorMessage("There is no reassignment to cancel.");
+        }
+        return wanted.replicas().equals(List.of(image.nodeId()))
+                ? result.setErrorMessage(null)
+                : result.setErrorCode(ErrorCode.INVALID_REPLICA_ASSIGNMENT.code())
+                        .setErrorMessage("Broker " + image.nodeId()
+                                + " is a single node, so it has the only replica. Grow it to a cluster first.");
+    }
+}
