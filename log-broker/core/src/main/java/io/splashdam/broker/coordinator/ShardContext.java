@@ -128,13 +128,13 @@ final class ShardContext<S extends CoordinatorShard> {
         openRequests.add(pendingRequest);
         try {
             apply(active, operation.decide(active, pendingRequest, now), now);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             reloadAfterError(e, now);
         }
     }
 
     /** Reloads the shard from its log after it threw an exception, because its state in memory may be inconsistent. */
-    private void reloadAfterError(RuntimeException cause, ClockReading now) {
+    private void reloadAfterError(Throwable cause, ClockReading now) {
         LOG.error(
                 "Unexpected error in the coordinator for partition {}. Its state is reloaded from the log.",
                 partition,
@@ -168,7 +168,7 @@ final class ShardContext<S extends CoordinatorShard> {
     private void onTime(S active, ClockReading now) {
         try {
             apply(active, active.onTime(now), now);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             reloadAfterError(e, now);
         }
     }

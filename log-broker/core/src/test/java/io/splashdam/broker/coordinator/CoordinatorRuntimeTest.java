@@ -268,6 +268,21 @@ class CoordinatorRuntimeTest {
     }
 
     @Test
+    void aStackOverflowInOneRequestDoesNotEndTheCoordinator() {
+        step();
+        CompletableFuture<String> broken = submit(0, (shard, pendingRequest, now) -> {
+            throw new StackOverflowError();
+        });
+        step();
+        assertThat(now(broken)).isEqualTo("failed UNKNOWN_SERVER_ERROR");
+        nowMs += LIMITS.reloadBackoffMs();
+        step();
+        CompletableFuture<String> read = read(0);
+        step();
+        assertThat(now(read)).isEqualTo("[]");
+    }
+
+    @Test
     void closingFailsAllWaitingRequests() {
         step();
         CompletableFuture<String> parked = submit(0, (shard, pendingRequest, now) -> shard.park(pendingRequest, 5_000));

@@ -1,10 +1,11 @@
 package io.splashdam.server.api;
 
-import com.google.re2j.Pattern;
+import io.splashdam.broker.coordinator.ClientPattern;
+import java.util.List;
+import java.util.function.Predicate;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
-import io.splashdam.broker.coordinator.group.consumer.TopicRegexes;
 import io.splashdam.broker.coordinator.transaction.DescribedTransaction;
 import io.splashdam.broker.coordinator.transaction.ListedTransactions;
 import io.splashdam.broker.coordinator.transaction.Transaction;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * ListTransactions (key 66), versions 0 to 2: returns the transactional ids of this coordinator and the states of their
@@ -36,24 +36,36 @@ record ListTransactions(TransactionCoordinator transactions, InstantSource clock
     public CompletionStage<? extends ApiMessage> handle(
             ListTransactionsRequestData request, RequestContext requestContext) {
         String text = Objects.requireNonNullElse(request.transactionalIdPattern(), "");
-        if (!TopicRegexes.isValid(text)) {
-            return Futures.completed(
-                    new ListTransactionsResponseData().setErrorCode(ErrorCode.INVALID_REGULAR_EXPRESSION.code()));
+        if (ClientPattern.flawOf(text) != null) {
+            return Futures.completed(invalidPattern());
         }
-        Pattern pattern = text.isEmpty() ? null : Pattern.compile(text);
         long nowMs = clock.millis();
         return transactions.list().thenApply(listed -> {
-            var response = toWire(request, listed, pattern, nowMs);
-            response.transactionStates()
-                    .removeIf(each -> !requestContext
-                            .permissions()
-                            .allows(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, each.transactionalId()));
+            var response = toWire(request, listed, nowMs);
+            var states = response.transactionStates();
+            states.removeIf(each -> !requestContext
+                    .permissions()
+                    .allows(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, each.transactionalId()));
+            if (text.isEmpty()) {
+                return response;
+            }
+            List<String> ids = states.stream().map(each -> each.transactionalId()).toList();
+            if (!ClientPattern.isAffordable(List.of(text), ids)) {
+                return invalidPattern();
+            }
+            Predicate<String> pattern = ClientPattern.compile(text);
+            states.removeIf(each -> !pattern.test(each.transactionalId()));
             return response;
         });
     }
 
+    private static ListTransactionsResponseData invalidPattern() {
+        return new ListTransactionsResponseData().setErrorCode(ErrorCode.INVALID_REGULAR_EXPRESSION.code());
+    }
+
     private static ListTransactionsResponseData toWire(
-            ListTransactionsRequestData request, ListedTransactions listed, @Nullable Pattern pattern, long nowMs) {
+            ListTransactionsRequestData request, ListedTransactions listed, long nowMs) {
+        Set<Long> producerIds = new HashSet<>(request.producerIdFilters());
         ListTransactionsResponseData response = new ListTransactionsResponseData();
         Set<TransactionState> states = new HashSet<>();
         for (String name : request.stateFilters()) {
@@ -69,8 +81,9 @@ record ListTransactions(TransactionCoordinator transactions, InstantSource clock
         }
         for (DescribedTransaction each : listed.transactions()) {
             Transaction transaction = each.transaction();
-            boolean isNamed = pattern == null || pattern.matches(each.transactionalId());
-            if (transaction != null && isNamed && isWanted(request, states, transaction, nowMs)) {
+            if (transaction != null
+                    && (producerIds.isEmpty() || producerIds.contains(transaction.producerId()))
+                    && isWanted(request, states, transaction, nowMs)) {
                 response.transactionStates()
                         .add(new ListTransactionsResponseData.TransactionState()
                                 .setTransactionalId(each.transactionalId())
@@ -84,8 +97,6 @@ record ListTransactions(TransactionCoordinator transactions, InstantSource clock
     private static boolean isWanted(
             ListTransactionsRequestData request, Set<TransactionState> states, Transaction transaction, long nowMs) {
         return (request.stateFilters().isEmpty() || states.contains(transaction.state()))
-                && (request.producerIdFilters().isEmpty()
-                        || request.producerIdFilters().contains(transaction.producerId()))
                 && isOpenFor(request.durationFilter(), transaction, nowMs);
     }
 

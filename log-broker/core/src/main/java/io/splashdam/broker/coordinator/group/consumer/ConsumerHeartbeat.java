@@ -1,5 +1,7 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
+import java.util.Objects;
+import java.util.Set;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
@@ -99,7 +101,10 @@ public final class ConsumerHeartbeat {
             ClusterImage image,
             ConsumerGroupTimes times,
             ClockReading now) {
-        GroupError groupError = checkGroupSizeAndRegex(draft.group(), request);
+        GroupError groupError = checkRegexes(draft.group(), request, image, timers.isResolutionDue(image, now.nowMs()));
+        if (groupError == null) {
+            groupError = checkGroupSize(draft.group(), request.memberId(), request.instanceId(), config.maxSize());
+        }
         if (groupError != null) {
             return ConsumerHeartbeatResponse.failed(groupError);
         }
@@ -141,15 +146,27 @@ public final class ConsumerHeartbeat {
                 hasChanged ? next.current().assigned().withoutEpochs() : null);
     }
 
-    private @Nullable GroupError checkGroupSizeAndRegex(ConsumerGroup group, ConsumerHeartbeatRequest request) {
-        String regex = request.topicRegex();
-        GroupError invalid =
-                regex == null || regex.isEmpty() || group.resolvedRegexes().containsKey(regex)
-                        ? null
-                        : TopicRegexes.check(regex);
-        return invalid == null
-                ? checkGroupSize(group, request.memberId(), request.instanceId(), config.maxSize())
-                : invalid;
+    /** Checks a new expression, and the cost of all expressions if this heartbeat would evaluate any. */
+    private static @Nullable GroupError checkRegexes(
+            ConsumerGroup group, ConsumerHeartbeatRequest request, ClusterImage image, boolean isDue) {
+        ConsumerMember known = group.staticMember(request.instanceId());
+        known = known == null ? group.member(request.memberId()) : known;
+        String former = known == null ? "" : known.subscription().regexOrEmpty();
+        String regex = Objects.requireNonNullElse(request.topicRegex(), former);
+        boolean isNew = !group.resolvedRegexes().containsKey(regex);
+        if (regex.isEmpty() || !(isNew || isDue)) {
+            return null;
+        }
+        GroupError invalid = isNew ? TopicRegexes.check(regex) : null;
+        Set<String> regexes = new TreeSet<>(Set.of(regex));
+        for (ConsumerMember other : group.members()) {
+            if (!other.equals(known) && other.subscription().hasRegex()) {
+                regexes.add(other.subscription().regexOrEmpty());
+            }
+        }
+        return invalid != null
+                ? invalid
+                : TopicRegexes.checkCost(regexes, TopicRegexes.candidates(image, request.isVisible()));
     }
 
     static @Nullable GroupError checkGroupSize(

@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
+import java.util.List;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.ConsumerGroupConfig;
 import io.splashdam.broker.config.ConsumerGroupTimes;
@@ -101,14 +102,18 @@ public final class ConsumerRebalance {
             return false;
         }
         SortedSet<String> regexes = draft.group().regexes();
-        boolean isDue = timers.resolvedImage != image && now.nowMs() >= timers.resolveNotBeforeMs;
+        boolean isDue = timers.isResolutionDue(image, now.nowMs());
+        if (!isDue && draft.group().resolvedRegexes().keySet().containsAll(regexes)) {
+            return false;
+        }
+        List<String> candidates = TopicRegexes.candidates(image, isVisible);
         boolean hasChanged = false;
         for (String regex : regexes) {
             ResolvedRegex former = draft.group().resolvedRegexes().get(regex);
             if (former != null && !isDue) {
                 continue;
             }
-            SortedSet<String> topics = TopicRegexes.resolve(regex, image, isVisible);
+            SortedSet<String> topics = TopicRegexes.resolve(regex, candidates);
             if (former == null || !former.topics().equals(topics)) {
                 hasChanged = true;
                 ResolvedRegex resolved = new ResolvedRegex(topics, 0, now.wallMs());

@@ -153,4 +153,10 @@ public final class ConsumerTimers {
         });
         return expired;
     }
+
+    /** Returns whether the regular expressions have to be evaluated again, because the topics may have changed. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isResolutionDue(ClusterImage image, long nowMs) {
+        return resolvedImage != image && nowMs >= resolveNotBeforeMs;
+    }
 }

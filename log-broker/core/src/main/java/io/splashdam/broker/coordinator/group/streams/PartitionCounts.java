@@ -32,6 +32,9 @@ final class PartitionCounts {
     private final Set<String> fixed = new HashSet<>();
     private final Set<String> repartitionTopics = new HashSet<>();
 
+    /** The distinct partition counts of the {@link #fixed} topics. */
+    private final Set<Integer> fixedCounts = new HashSet<>();
+
     PartitionCounts(GroupTopology topology, ClusterImage image) {
         this.subtopologies = topology.byId().values();
         this.image = image;
@@ -44,6 +47,7 @@ final class PartitionCounts {
                 }
             }
         }
+        fixed.forEach(topic -> fixedCounts.add(actual(topic)));
     }
 
     /** The first step. Returns why the topology is invalid, or null if each repartition topic has a count. */
@@ -114,7 +118,7 @@ final class PartitionCounts {
         SortedMap<String, Integer> all = counts(topics, topic -> true);
         SortedMap<String, Integer> sources = counts(topics, topic -> !repartitionTopics.contains(topic));
         SortedMap<String, Integer> binding = sources.isEmpty() ? counts(topics, fixed::contains) : sources;
-        if (Set.copyOf(binding.values()).size() > 1) {
+        if (new HashSet<>(binding.values()).size() > 1) {
             return "Joined topics need equal partition counts, but have " + (sources.isEmpty() ? all : sources)
                     + ". Repartition one side.";
         }
@@ -136,8 +140,7 @@ final class PartitionCounts {
      * elsewhere in the topology, and would reject topics that were created with another one.
      */
     private int freeCount(Collection<Integer> own) {
-        Set<Integer> elsewhere = Set.copyOf(counts(fixed, topic -> true).values());
-        return (elsewhere.size() == 1 ? elsewhere : own).stream().reduce(0, Math::max);
+        return (fixedCounts.size() == 1 ? fixedCounts : own).stream().reduce(0, Math::max);
     }
 
     private SortedMap<String, Integer> counts(Set<String> topics, Predicate<String> isWanted) {

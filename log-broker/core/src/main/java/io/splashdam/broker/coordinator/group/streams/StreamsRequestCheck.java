@@ -21,6 +21,8 @@ public final class StreamsRequestCheck {
     /** Limits the time for deriving partition counts, which is quadratic in the worst case. */
     static final int MAX_SUBTOPOLOGIES = 2_000;
 
+    private static final int MAX_TOPICS = 20_000;
+
     private StreamsRequestCheck() {}
 
     /** Returns null if the request is valid. */
@@ -128,6 +130,14 @@ public final class StreamsRequestCheck {
     private static @Nullable String flawOf(GroupTopology topology) {
         if (topology.subtopologies().size() > MAX_SUBTOPOLOGIES) {
             return "A topology can have at most " + MAX_SUBTOPOLOGIES + " subtopologies.";
+        }
+        long topics = topology.subtopologies().stream()
+                .mapToLong(each -> each.sourceTopics().size()
+                        + each.repartitionSources().size()
+                        + each.repartitionSinks().size())
+                .sum();
+        if (topics > MAX_TOPICS) {
+            return "A topology can have at most " + MAX_TOPICS + " source topics and repartition topics.";
         }
         Set<String> ids = new HashSet<>();
         for (Subtopology subtopology : topology.subtopologies()) {

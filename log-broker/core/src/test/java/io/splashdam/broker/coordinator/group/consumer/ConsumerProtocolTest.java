@@ -280,6 +280,19 @@ class ConsumerProtocolTest {
     }
 
     @Test
+    void aRegularExpressionIsRefusedIfItIsTooDeepOrHasBecomeTooExpensive() {
+        assertThat(joinByRegex("a", "(".repeat(5_000) + ")".repeat(5_000)).error())
+                .isEqualTo(ErrorCode.INVALID_REGULAR_EXPRESSION);
+        int epoch = joinByRegex("a", "(.*a){600}").memberEpoch();
+        for (int i = 0; i < 100; i++) {
+            topic(new UUID(9, i), "a".repeat(200) + i, 1);
+        }
+        world.advance(100);
+
+        assertThat(beat("a", epoch).error()).isEqualTo(ErrorCode.INVALID_REGULAR_EXPRESSION);
+    }
+
+    @Test
     void invalidRequestsAreRejected() {
         assertThat(send(request("", null, 0, List.of(), null, NOTHING)).error()).isEqualTo(ErrorCode.INVALID_REQUEST);
         assertThat(send(request("a", null, 0, null, null, NOTHING)).error()).isEqualTo(ErrorCode.INVALID_REQUEST);
