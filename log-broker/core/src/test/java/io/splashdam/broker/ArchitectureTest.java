@@ -50,6 +50,7 @@ class ArchitectureTest {
             Set.of("log.journal"),
             Set.of("log"),
             Set.of("log.segment"),
+            Set.of("supervision"),
             Set.of(
                     "log.disk",
                     "compaction",
