@@ -65,8 +65,11 @@ final class ClusterNode implements NodeMode {
             Consumer<String> topicDeleted,
             LeadershipListener leadership)
             throws IOException {
-        ReplicationThread thread = new ReplicationThread();
+        ReplicationThread thread = new ReplicationThread("splashdam-replication");
         toClose.push(thread::stop);
+        ReplicationThread asideThread = new ReplicationThread("splashdam-step-aside");
+        toClose.push(asideThread::stop);
+        StepAside stepAside = new StepAside(storage.partitions(), image, controlPlane, asideThread);
         var history = new HistoryFiles(
                 storage.directory().disk(),
                 clock,
@@ -74,7 +77,8 @@ final class ClusterNode implements NodeMode {
                 Objects.requireNonNull(config.cluster()).stateChangeLogBytes());
         var listeners = new Replication.Listeners(
                 publisher, topicDeleted, leadership, this::leave, new StateChangeLog(history::append));
-        replication = new Replication(storage, image, controlPlane, Objects.requireNonNull(peers), thread, listeners);
+        replication = new Replication(
+                storage, image, controlPlane, stepAside, Objects.requireNonNull(peers), thread, listeners);
         toClose.push(replication);
         toClose.push(controlPlane::unsubscribe);
         controlPlane.subscribe(replication);
@@ -87,7 +91,7 @@ final class ClusterNode implements NodeMode {
 
     @Override
     public void awaitReady() {
-        controlPlane.unfence().join();
+        controlPlane.unfence(Objects.requireNonNull(replication).mayUnfence()).join();
     }
 
     private void leave() {

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.controller.Controller;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *           ─► unsubscribe ─► (logs close) ─► markCleanShutdown ─► close
  * </pre>
  */
-public interface ControlPlane extends IsrChannel, AutoCloseable {
+public interface ControlPlane extends IsrChannel, AsideChannel, AutoCloseable {
     /** Returns the id of the cluster. */
     String clusterId();
 
@@ -47,8 +48,12 @@ public interface ControlPlane extends IsrChannel, AutoCloseable {
      */
     void subscribe(MetadataListener listener);
 
-    /** Asks the controller to unfence the broker. Completes when the listener has applied an image that says so. */
-    CompletableFuture<Void> unfence();
+    /**
+     * Asks the controller to unfence the broker. Completes when the listener has applied an image that says so.
+     *
+     * @param precondition must complete before the request is sent
+     */
+    CompletableFuture<Void> unfence(CompletableFuture<Void> precondition);
 
     /**
      * Sends a client's request to the active controller in an envelope (KIP-590). Retries while the controller changes,

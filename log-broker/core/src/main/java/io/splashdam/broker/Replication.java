@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import java.util.concurrent.CompletableFuture;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
@@ -65,10 +66,13 @@ final class Replication implements MetadataListener, AutoCloseable {
     private final long brokerEpoch;
     private final HighWatermarkCheckpoint checkpoint;
     private final Replicas replicas;
+    private final StepAside stepAside;
+    private final Repairs repairs;
     private final Throttles throttles;
     private final LeaderServices leaderServices;
     private final ReplicaFetcher.Services fetcherServices;
     private final Map<FetcherId, ReplicaFetcher> fetchers = new LinkedHashMap<>();
+    private final CompletableFuture<Void> mayUnfence = new CompletableFuture<>();
     private volatile ClusterImage image;
     private long checkpointedMs;
     private boolean isClosed;
@@ -101,6 +105,7 @@ final class Replication implements MetadataListener, AutoCloseable {
             LocalStorage storage,
             ClusterImage registered,
             IsrChannel controller,
+            StepAside stepAside,
             Peers peers,
             Scheduler scheduler,
             Listeners listeners)
@@ -109,6 +114,8 @@ final class Replication implements MetadataListener, AutoCloseable {
         this.partitions = storage.partitions();
         this.scheduler = scheduler;
         this.listeners = listeners;
+        this.stepAside = stepAside;
+        repairs = new Repairs(storage.directory(), stepAside);
         image = registered;
         config = storage.config().current().replication();
         brokerEpoch =
@@ -129,12 +136,19 @@ final class Replication implements MetadataListener, AutoCloseable {
                 scheduler,
                 this::adjustLogs,
                 throttles.follower(),
+                stepAside::isPaused,
                 config.fetchWaitMs());
         scheduler.schedule(TICK_MS, this::tick);
+        stepAside.wakeUp();
     }
 
     @Override
-    public synchronized void onImage(ClusterImage next) throws IOException {
+    public void onImage(ClusterImage next) throws IOException {
+        stepAside.onImage(next);
+        apply(next);
+    }
+
+    private synchronized void apply(ClusterImage next) throws IOException {
         if (isClosed) {
             return;
         }
@@ -152,6 +166,14 @@ final class Replication implements MetadataListener, AutoCloseable {
             listeners.stateChanges().write(before, next);
         }
         isUpToDate = true;
+        if (!mayUnfence.isDone() && stepAside.isSafeToUnfence()) {
+            mayUnfence.complete(null);
+        }
+    }
+
+    /** Returns a future that completes when the controller would elect no replica that lacks records. */
+    CompletableFuture<Void> mayUnfence() {
+        return mayUnfence;
     }
 
     /** Adds the metrics of replication. */
@@ -217,7 +239,7 @@ final class Replication implements MetadataListener, AutoCloseable {
             if (leadership != null) {
                 leadership.update(state, minIsr);
             }
-        } else if (state.leader() == image.nodeId()) {
+        } else if (state.leader() == image.nodeId() && !current.log().damage().isIncomplete()) {
             Partition leader = Partition.leader(current.log(), state, minIsr, current.committed(), leaderServices);
             update(leader, state, settings);
             partitions.put(leader);
@@ -236,7 +258,7 @@ final class Replication implements MetadataListener, AutoCloseable {
         Partition follower = Partition.follower(closed.log(), state.leaderEpoch(), closed.committed());
         update(follower, state, settings);
         partitions.put(follower);
-        if (state.leader() != PartitionImage.NO_LEADER) {
+        if (state.leader() != PartitionImage.NO_LEADER && state.leader() != image.nodeId()) {
             boolean isInternal =
                     Objects.requireNonNull(image.topic(follower.topicId())).isInternal();
             fetchers.computeIfAbsent(
@@ -311,6 +333,7 @@ final class Replication implements MetadataListener, AutoCloseable {
             checkpointedMs = scheduler.nowMs();
             checkpoint.write(all);
         }
+        adjustLogs(repairs.advance(all));
     }
 
     /** Ends all roles, which completes the requests that wait for followers. */

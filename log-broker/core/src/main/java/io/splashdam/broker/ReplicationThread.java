@@ -11,8 +11,12 @@ import org.slf4j.LoggerFactory;
 final class ReplicationThread implements Scheduler {
     private static final Logger log = LoggerFactory.getLogger(ReplicationThread.class);
 
-    private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
-            1, task -> BackgroundThreads.daemon(task, "splashdam-replication"), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledThreadPoolExecutor executor;
+
+    ReplicationThread(String name) {
+        executor = new ScheduledThreadPoolExecutor(
+                1, task -> BackgroundThreads.daemon(task, name), new ThreadPoolExecutor.DiscardPolicy());
+    }
 
     @Override
     public long nowMs() {

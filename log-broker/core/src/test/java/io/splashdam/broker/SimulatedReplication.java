@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
 /** Gives the simulation of a cluster access to the parts of a broker that are private to this package. */
 public final class SimulatedReplication {
     private final Replication replication;
+    private final StepAside stepAside;
     private final Maintenance maintenance;
 
     /** Recovers the logs that an image assigns to its node. */
@@ -38,17 +40,27 @@ public final class SimulatedReplication {
                     throw new AssertionError("Expected no log to fail", directory.failure());
                 },
                 new StateChangeLog((changes, metadataOffset) -> {}));
+        stepAside = new StepAside(broker.partitions(), broker.image().get(), ports.aside(), ports.scheduler());
         replication = new Replication(
-                storage, broker.image().get(), ports.controller(), ports.peers(), ports.scheduler(), listeners);
+                storage, broker.image().get(), ports.controller(), stepAside, ports.peers(), ports.scheduler(), listeners);
         maintenance =
                 new Maintenance(broker.partitions(), broker.ring(), directory.writeOutage(), () -> Long.MAX_VALUE);
     }
 
     /** Holds the simulated parts. */
-    public record Ports(IsrChannel controller, Peers peers, Scheduler scheduler, Consumer<ClusterImage> publisher) {}
+    public record Ports(IsrChannel controller, AsideChannel aside, Peers peers, Scheduler scheduler, Consumer<ClusterImage> publisher) {}
 
     public void onImage(ClusterImage image) throws IOException {
         replication.onImage(image);
+    }
+
+    public boolean mayUnfence() {
+        return replication.mayUnfence().isDone();
+    }
+
+    /** Gives up all roles, or only the leaderships, until the result is run. */
+    public Runnable stepAside(boolean keepsFollowing) {
+        return (keepsFollowing ? stepAside.resign(id -> true) : stepAside.withdraw())::end;
     }
 
     public void applyRetention() {

@@ -1,5 +1,9 @@
 package io.splashdam.kraft;
 
+import java.util.List;
+import io.splashdam.broker.log.TopicIdPartition;
+import org.apache.kafka.common.DirectoryId;
+import org.apache.kafka.common.requests.AssignReplicasToDirsRequest;
 import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -60,7 +64,7 @@ final class KraftControlPlane implements ControlPlane {
     private @Nullable CompletableFuture<Void> shutdown;
 
     /** The parts that exist once the broker has registered. */
-    private record Session(long epoch, ImageFeed images, Heartbeats heartbeats, IsrBatcher isr) {}
+    private record Session(long epoch, ImageFeed images, Heartbeats heartbeats, IsrBatcher isr, ControllerChannel isrChannel) {}
 
     KraftControlPlane(BrokerConfig config, QuorumNode node, PreviousEpoch previousEpoch) {
         this.config = config;
@@ -115,7 +119,8 @@ final class KraftControlPlane implements ControlPlane {
                 epoch,
                 images,
                 heartbeats,
-                components.add(new IsrBatcher(config.nodeId(), epoch, isrChannel::sendOnce)));
+                components.add(new IsrBatcher(config.nodeId(), epoch, isrChannel::sendOnce)),
+                isrChannel);
     }
 
     private void onReplaced() {
@@ -157,9 +162,10 @@ final class KraftControlPlane implements ControlPlane {
     }
 
     @Override
-    public CompletableFuture<Void> unfence() {
+    public CompletableFuture<Void> unfence(CompletableFuture<Void> precondition) {
         CompletableFuture<Void> unfenced = CompletableFuture.allOf(
-                session().heartbeats().unfence(), session().images().unfenced());
+                precondition.thenCompose(ready -> session().heartbeats().unfence()),
+                session().images().unfenced());
         var unused = node.aborted().thenAccept(reason -> unfenced.completeExceptionally(new IOException(reason)));
 
         return unfenced;
@@ -168,6 +174,16 @@ final class KraftControlPlane implements ControlPlane {
     @Override
     public void alterPartition(IsrChange change, Consumer<IsrChange.Result> callback) {
         session().isr().alterPartition(change, callback);
+    }
+
+    @Override
+    public void setAside(List<TopicIdPartition> replicas, boolean isAside, Runnable whenDone) {
+        Uuid directory = isAside ? DirectoryId.LOST : node.raft().identity().requiredDirectoryId();
+        var request = DirectoryAssignment.request(config.nodeId(), session().epoch(), directory, replicas);
+        var unused = session()
+                .isrChannel()
+                .sendOnce(new AssignReplicasToDirsRequest.Builder(request))
+                .whenCompleteAsync((response, failure) -> whenDone.run());
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.List;
  * @param partitionEpoch increases with each change of this object (KIP-497)
  * @param eligibleLeaders replicas outside the ISR that have all committed records (KIP-966)
  * @param lastKnownEligibleLeaders replicas that were eligible until they shut down uncleanly
+ * @param asideReplicas replicas that have stepped aside, and that the controller does not elect (ADR 76)
  */
 public record PartitionImage(
         List<Integer> replicas,
@@ -20,12 +21,13 @@ public record PartitionImage(
         int leaderEpoch,
         int partitionEpoch,
         List<Integer> eligibleLeaders,
-        List<Integer> lastKnownEligibleLeaders) {
+        List<Integer> lastKnownEligibleLeaders,
+        List<Integer> asideReplicas) {
     /** The leader of a partition that is offline. */
     public static final int NO_LEADER = -1;
 
     /** Creates a partition without eligible leader replicas. */
     public PartitionImage(List<Integer> replicas, List<Integer> isr, int leader, int leaderEpoch, int partitionEpoch) {
-        this(replicas, isr, leader, leaderEpoch, partitionEpoch, List.of(), List.of());
+        this(replicas, isr, leader, leaderEpoch, partitionEpoch, List.of(), List.of(), List.of());
     }
 }

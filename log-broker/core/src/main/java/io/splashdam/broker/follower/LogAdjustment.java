@@ -20,7 +20,9 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
         /** All records are removed. */
         RESTART,
         /** All records are kept, and a gap follows them. */
-        SKIP
+        SKIP,
+        /** The segments from the first damaged one on are set aside. The offset is that of the damage. */
+        SET_ASIDE
     }
 
     /** Prepares the change for the checkpointer. */
@@ -29,6 +31,7 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
             case TRUNCATE -> partition.log().truncator().planTruncation(offset);
             case RESTART -> partition.log().truncator().planRestart(offset);
             case SKIP -> partition.log().truncator().planSkip(offset);
+            case SET_ASIDE -> partition.log().truncator().planSetAside();
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.broker.follower;
 
+import java.util.function.Predicate;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.follower.LeaderConnection.Fetched;
 import io.splashdam.broker.follower.LeaderConnection.Position;
@@ -49,6 +50,7 @@ public final class ReplicaFetcher {
      * @param scheduler runs retries and {@code adjuster}
      * @param adjuster changes the logs and adds their replicas again; it may block
      * @param throttle limits the replicas that are throttled and not in sync
+     * @param isPaused tells whether a replica must not fetch now, because it would join the in-sync replicas
      * @param maxWaitMs {@code replica.fetch.wait.max.ms}
      */
     public record Services(
@@ -57,6 +59,7 @@ public final class ReplicaFetcher {
             Scheduler scheduler,
             Consumer<List<LogAdjustment>> adjuster,
             ReplicationThrottle throttle,
+            Predicate<Partition> isPaused,
             int maxWaitMs) {}
 
     /** Creates a fetcher without replicas. */
@@ -109,6 +112,9 @@ public final class ReplicaFetcher {
         long waitMs = services.maxWaitMs();
         int shareBytes = throttledShareBytes();
         for (Follower each : followers.values()) {
+            if (services.isPaused().test(each.partition())) {
+                continue;
+            }
             long delayMs = Math.max(backoff.remainingMs(nowMs), each.backoff().remainingMs(nowMs));
             int maxBytes = each.isThrottled() ? shareBytes : Integer.MAX_VALUE;
             if (delayMs > 0) {

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log;
 
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.segment.Segment;
@@ -83,6 +84,41 @@ public final class LogTruncator {
             log.segments().add(newEnd.segment());
             continueAt(newEnd);
         });
+    }
+
+    /**
+     * Prepares to set aside the first damaged segment and all later ones. A compacted log is set aside entirely: the
+     * leader may have removed the tombstones and markers for records that would remain.
+     */
+    public LogCheckpoint.Truncation planSetAside() throws IOException {
+        Segment[] all = log.segments().all();
+        int first = log.config().compact() ? 0 : LogReader.segmentOf(all, log.damage().offset());
+        boolean isAll = first == 0 || all[first].baseOffset() <= log.startOffset();
+        LogEnd newEnd = inNewSegment(isAll ? log.startOffset() : all[first].baseOffset());
+        Segment[] kept = Arrays.copyOf(all, isAll ? 1 : first + 1);
+        kept[kept.length - 1] = newEnd.segment();
+        log.damage().beginCut(newEnd.offset());
+        return new LogCheckpoint.Truncation(log.startOffset(), newEnd, () -> finishSetAside(all, kept, newEnd));
+    }
+
+    private void finishSetAside(Segment[] before, Segment[] kept, LogEnd newEnd) throws IOException {
+        boolean isEmpty = kept.length == 1;
+        continueAt(newEnd);
+        log.segments().keep(kept);
+        for (int i = kept.length - 1; i < before.length; i++) {
+            before[i].setAside();
+        }
+        producerSnapshots.deleteAfter(isEmpty ? -1 : newEnd.offset());
+        services.disk().forceDirectory(log.directory());
+        log.epochs().replace(isEmpty ? LeaderEpochs.NONE : log.epochs().known().truncatedTo(newEnd.offset()));
+        try {
+            log.appender().setProducers(producerSnapshots.load(kept, newEnd, newEnd.offset()));
+        } catch (CorruptLogException e) {
+            // The replica does not fetch before the rest has been set aside too.
+            log.appender().setProducers(new ProducerStates());
+            log.damage().report(log.startOffset(), String.valueOf(e.getMessage()));
+        }
+        log.damage().finishCut(isEmpty);
     }
 
     private LogEnd inNewSegment(long offset) {

@@ -31,6 +31,7 @@ public final class PartitionLog {
     private final LogAppender appender;
     private final LogTruncator truncator;
     private final LogRetention retention;
+    private final LogDamage damage;
 
     private volatile LogConfig config;
     private volatile long cleanedTo;
@@ -59,6 +60,7 @@ public final class PartitionLog {
         this.config = config;
         this.services = services;
         this.directory = services.directoryOf(id);
+        this.damage = new LogDamage(services.disk(), directory);
         this.segments = new Segments(segments);
         this.end = end;
         this.startOffset = startOffset;
@@ -134,6 +136,11 @@ public final class PartitionLog {
     /** Returns the part that forces the files to the disk. */
     public LogFlusher flusher() {
         return flusher;
+    }
+
+    /** Returns what is known about damage, and takes reports of it. */
+    public LogDamage damage() {
+        return damage;
     }
 
     /** Returns the segments of the log. */

@@ -1,5 +1,8 @@
 package io.splashdam.kraft.lifecycle;
 
+import io.splashdam.broker.log.TopicIdPartition;
+import org.apache.kafka.common.DirectoryId;
+import java.util.UUID;
 import io.splashdam.kraft.raft.LatestImage;
 import io.splashdam.kraft.rpc.ControllerChannel;
 import java.util.Arrays;
@@ -23,7 +26,6 @@ import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
-import org.apache.kafka.server.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Unlike in Kafka, this is delayed while a partition is offline and another replica still has its disk. The controller
  * could otherwise elect the empty replica as the last known leader, and all others would truncate their logs to match it.
+ *
+ * <p>A replica that has stepped aside is assigned to {@code LOST}. The broker decides when it returns (ADR 76).
  *
  * <p>The steps run one after the other, on the threads of the channel and of the images.
  */
@@ -62,8 +66,10 @@ public final class DirectoryAssignment implements AutoCloseable {
                 .topicsById()
                 .forEach((id, topic) -> topic.partitions().forEach((number, partition) -> {
                     if (Replicas.contains(partition.replicas, broker.id())
-                            && !hasDirectory(image, partition, broker.id())) {
-                        pending.add(new TopicIdPartition(id, number));
+                            && !hasDirectory(image, partition, broker.id())
+                            && !partition.directory(broker.id()).equals(DirectoryId.LOST)) {
+                        UUID topicId = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
+                        pending.add(new TopicIdPartition(topicId, topic.name(), number));
                     }
                 }));
         assignNext(image);
@@ -73,7 +79,8 @@ public final class DirectoryAssignment implements AutoCloseable {
     private void assignNext(MetadataImage image) {
         List<TopicIdPartition> batch = assignable(image);
         if (!batch.isEmpty() && !isClosed) {
-            var unused = channel.send(request(batch))
+            var request = request(broker.id(), broker.epoch(), broker.directories().get(0), batch);
+            var unused = channel.send(new AssignReplicasToDirsRequest.Builder(request))
                     .whenComplete((response, failure) -> onResponse(response, batch, image));
             return;
         }
@@ -101,10 +108,12 @@ public final class DirectoryAssignment implements AutoCloseable {
     }
 
     private static boolean isDelayed(MetadataImage image, TopicIdPartition replica) {
-        PartitionRegistration partition = image.topics().getPartition(replica.topicId(), replica.partitionId());
+        PartitionRegistration partition = image.topics().getPartition(topicId(replica), replica.partition());
         return partition != null
                 && !partition.hasLeader()
-                && Arrays.stream(partition.replicas).anyMatch(id -> hasDirectory(image, partition, id));
+                && Arrays.stream(partition.replicas)
+                        .anyMatch(id -> hasDirectory(image, partition, id)
+                                || partition.directory(id).equals(DirectoryId.LOST));
     }
 
     private static boolean hasDirectory(MetadataImage image, PartitionRegistration partition, int brokerId) {
@@ -112,18 +121,25 @@ public final class DirectoryAssignment implements AutoCloseable {
         return registration != null && registration.hasOnlineDir(partition.directory(brokerId));
     }
 
-    private AssignReplicasToDirsRequest.Builder request(List<TopicIdPartition> batch) {
+    /** Returns the request that assigns replicas of a broker to a directory. */
+    public static AssignReplicasToDirsRequestData request(
+            int brokerId, long brokerEpoch, Uuid directoryId, List<TopicIdPartition> replicas) {
         Map<Uuid, TopicData> topics = new HashMap<>();
-        for (TopicIdPartition replica : batch) {
-            topics.computeIfAbsent(replica.topicId(), id -> new TopicData().setTopicId(id))
+        for (TopicIdPartition replica : replicas) {
+            topics.computeIfAbsent(topicId(replica), id -> new TopicData().setTopicId(id))
                     .partitions()
-                    .add(new PartitionData().setPartitionIndex(replica.partitionId()));
+                    .add(new PartitionData().setPartitionIndex(replica.partition()));
         }
-        var directory = new DirectoryData().setId(broker.directories().get(0)).setTopics(List.copyOf(topics.values()));
-        return new AssignReplicasToDirsRequest.Builder(new AssignReplicasToDirsRequestData()
-                .setBrokerId(broker.id())
-                .setBrokerEpoch(broker.epoch())
-                .setDirectories(List.of(directory)));
+        var directory = new DirectoryData().setId(directoryId).setTopics(List.copyOf(topics.values()));
+        return new AssignReplicasToDirsRequestData()
+                .setBrokerId(brokerId)
+                .setBrokerEpoch(brokerEpoch)
+                .setDirectories(List.of(directory));
+    }
+
+    private static Uuid topicId(TopicIdPartition replica) {
+        return new Uuid(
+                replica.topicId().getMostSignificantBits(), replica.topicId().getLeastSignificantBits());
     }
 
     @Override

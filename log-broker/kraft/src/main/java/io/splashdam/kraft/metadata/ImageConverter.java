@@ -1,5 +1,6 @@
 package io.splashdam.kraft.metadata;
 
+import org.apache.kafka.common.DirectoryId;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.Features;
@@ -114,7 +115,12 @@ public final class ImageConverter {
                 partition.leaderEpoch,
                 partition.partitionEpoch,
                 list(partition.elr),
-                list(partition.lastKnownElr));
+                list(partition.lastKnownElr),
+                Arrays.asList(partition.directories).contains(DirectoryId.LOST)
+                        ? replicas.stream()
+                                .filter(id -> partition.directory(id).equals(DirectoryId.LOST))
+                                .toList()
+                        : List.of());
     }
 
     private static List<Integer> list(int[] ids) {

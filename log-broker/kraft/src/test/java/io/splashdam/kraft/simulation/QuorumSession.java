@@ -2,6 +2,9 @@ package io.splashdam.kraft.simulation;
 
 import static io.splashdam.kraft.simulation.SimulatedQuorum.CONTEXT;
 
+import io.splashdam.broker.log.TopicIdPartition;
+import org.apache.kafka.common.DirectoryId;
+import io.splashdam.kraft.lifecycle.DirectoryAssignment;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.replication.IsrChange;
@@ -97,6 +100,17 @@ final class QuorumSession implements Controllers.Session {
     public void shutDown(Runnable whenDone) {
         whenShutDown = whenDone;
         lifecycle.shutDown();
+    }
+
+    @Override
+    public void setAside(List<TopicIdPartition> replicas, boolean isAside, Runnable whenDone) {
+        Uuid directory = isAside ? DirectoryId.LOST : new Uuid(1, process.host());
+        var request = DirectoryAssignment.request(process.host(), epoch, directory, replicas);
+        quorum.call(
+                process,
+                controller -> controller.assignReplicasToDirs(CONTEXT, request),
+                response -> whenDone.run(),
+                error -> whenDone.run());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.splashdam.broker.log.recovery;
 
+import java.util.Map;
+import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LeaderEpochs;
 import io.splashdam.broker.log.LogConfig;
@@ -95,10 +97,26 @@ final class LogRecovery {
                 disk.delete(directory + '/' + name);
             }
         }
+        finishSettingAside();
         deleteStrayTransactionIndexes();
         deleteBelowStart();
         requireCheckpointed();
         return this;
+    }
+
+    /** Completes a repair that was interrupted after its checkpoint. The segments would otherwise be deleted. */
+    private void finishSettingAside() throws IOException {
+        LogDamage damage = new LogDamage(disk, directory);
+        if (damage.cutOffset() == endOffset && position == 0) {
+            Map<Long, Segment> removed = segments.tailMap(endOffset == startOffset ? 0 : endOffset);
+            for (Segment each : removed.values()) {
+                each.setAside();
+            }
+            removed.clear();
+            new ProducerSnapshots(disk, directory).deleteAfter(segments.isEmpty() ? -1 : endOffset);
+            disk.forceDirectory(directory);
+            damage.finishCut(segments.isEmpty());
+        }
     }
 
     /**

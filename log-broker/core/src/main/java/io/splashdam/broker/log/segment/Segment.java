@@ -433,6 +433,17 @@ public final class Segment {
         indexFiles.delete();
     }
 
+    /** Renames the segment to one of the {@link AsideFiles}, and deletes its indexes. The caller must force the directory. */
+    public void setAside() throws IOException {
+        synchronized (this) {
+            isReplaced = true;
+        }
+        indexFiles.delete();
+        disk.delete(stem + LogFiles.TXN_INDEX);
+        file.rename(AsideFiles.newPath(disk, stem));
+        file.closeWhenUnused();
+    }
+
     @Override
     public String toString() {
         return file.path();

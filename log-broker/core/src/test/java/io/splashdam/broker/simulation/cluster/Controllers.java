@@ -1,5 +1,6 @@
 package io.splashdam.broker.simulation.cluster;
 
+import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.replication.IsrChannel;
@@ -25,7 +26,7 @@ public interface Controllers {
     }
 
     /** Connects one process of a broker to the controllers. */
-    interface Session extends IsrChannel {
+    interface Session extends IsrChannel, AsideChannel {
         /** Returns the epoch of the registration, or {@link #NO_EPOCH} until the controller has responded. */
         long brokerEpoch();
 

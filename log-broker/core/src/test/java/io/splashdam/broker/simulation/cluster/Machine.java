@@ -127,7 +127,9 @@ final class Machine {
         }
         isAllForced &= image.topics().stream().noneMatch(this::hasUnforcedReplica);
         broker.onImage(image);
-        session.onApplied(image);
+        if (broker.replication.mayUnfence()) {
+            session.onApplied(image);
+        }
     }
 
     private boolean hasUnforcedReplica(TopicImage topic) {

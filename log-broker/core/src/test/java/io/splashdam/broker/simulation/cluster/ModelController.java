@@ -116,6 +116,14 @@ final class ModelController implements Controllers {
                 : IsrChange.Result.failed(ErrorCode.NEW_LEADER_ELECTED);
     }
 
+    void onSetAside(int sender, long brokerEpoch, List<TopicIdPartition> replicas, boolean isAside) {
+        for (TopicIdPartition id : replicas) {
+            if (brokers.get(sender).epoch() == brokerEpoch && topics.containsKey(id.topicId())) {
+                change(id, each -> each.setAside(sender, isAside));
+            }
+        }
+    }
+
     private ErrorCode check(IsrChange change) {
         Topic topic = topics.get(change.topicId());
         if (topic == null) {

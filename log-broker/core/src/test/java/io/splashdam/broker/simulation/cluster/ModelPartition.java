@@ -17,6 +17,7 @@ final class ModelPartition {
     private final boolean allowsUncleanElection;
     private final IntPredicate isActive;
     private final Set<Integer> eligible = new TreeSet<>();
+    private final Set<Integer> aside = new TreeSet<>();
     private PartitionImage state;
     private List<Integer> target;
     private List<Integer> adding = List.of();
@@ -43,6 +44,21 @@ final class ModelPartition {
     /** Removes a broker from the ISR. After an unclean shutdown it is not an eligible leader either. */
     void remove(int broker, boolean isUnclean) {
         change(state.isr().stream().filter(id -> id != broker).toList(), state.leader(), isUnclean ? broker : NONE);
+    }
+
+    /** Assigns a replica to a lost directory, or back (KIP-858). An election still sees the former directory. */
+    void setAside(int broker, boolean isAside) {
+        if (!state.replicas().contains(broker)) {
+            return;
+        }
+        setIsr(state.isr());
+        if (isAside) {
+            aside.add(broker);
+            remove(broker, false);
+        } else {
+            aside.remove(broker);
+            commit(state.replicas(), state.isr(), state.leader());
+        }
     }
 
     void reassign(List<Integer> replicas) {
@@ -103,7 +119,7 @@ final class ModelPartition {
         }
         return candidates.stream()
                 .filter(replicas::contains)
-                .filter(isActive::test)
+                .filter(id -> isActive.test(id) && !aside.contains(id))
                 .findFirst()
                 .orElse(NONE);
     }
@@ -112,13 +128,16 @@ final class ModelPartition {
         boolean isNewEpoch = leader != state.leader() || !replicas.containsAll(state.replicas());
         List<Integer> eligibleLeaders = List.copyOf(eligible);
         lastLeader = leader == NONE ? lastLeader : leader;
+        aside.retainAll(replicas);
         if (isNewEpoch
+                || !List.copyOf(aside).equals(state.asideReplicas())
                 || !isr.equals(state.isr())
                 || !replicas.equals(state.replicas())
                 || !eligibleLeaders.equals(state.eligibleLeaders())) {
             int leaderEpoch = state.leaderEpoch() + (isNewEpoch ? 1 : 0);
             state = new PartitionImage(
-                    replicas, isr, leader, leaderEpoch, state.partitionEpoch() + 1, eligibleLeaders, List.of());
+                    replicas, isr, leader, leaderEpoch, state.partitionEpoch() + 1, eligibleLeaders,
+                    leader == NONE ? List.of(lastLeader) : List.of(), List.copyOf(aside));
         }
     }
 }

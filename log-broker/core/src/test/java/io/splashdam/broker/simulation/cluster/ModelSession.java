@@ -1,5 +1,7 @@
 package io.splashdam.broker.simulation.cluster;
 
+import io.splashdam.broker.log.TopicIdPartition;
+import java.util.List;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.replication.IsrChange;
@@ -57,6 +59,15 @@ final class ModelSession implements Controllers.Session {
     public void shutDown(Runnable whenDone) {
         whenShutDown = whenDone;
         contactController();
+    }
+
+    @Override
+    public void setAside(List<TopicIdPartition> replicas, boolean isAside, Runnable whenDone) {
+        Network.Handler<Boolean> request = reply -> {
+            controller.onSetAside(process.host(), epoch, replicas, isAside);
+            reply.accept(true);
+        };
+        network.call(process, Controllers.FIRST_HOST, request, done -> whenDone.run(), whenDone::run);
     }
 
     @Override

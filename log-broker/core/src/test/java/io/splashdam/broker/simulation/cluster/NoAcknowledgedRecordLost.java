@@ -15,6 +15,8 @@ final class NoAcknowledgedRecordLost implements Invariant {
         Partition replica = seen.replica();
         if (seen.isRegistered()
                 && seen.history().isElectable(seen.broker())
+                // An incomplete replica refuses to lead, and steps aside.
+                && !replica.log().damage().isIncomplete()
                 && replica.flushedEnd() < committed.promisedEnd()) {
             return "ends at " + replica.flushedEnd() + " instead of " + committed.promisedEnd()
                     + ", but may be elected in " + seen.history().state();

@@ -57,7 +57,8 @@ final class PartitionHistory {
     }
 
     boolean isElectable(int broker) {
-        return state.isr().contains(broker) || state.eligibleLeaders().contains(broker);
+        return (state.isr().contains(broker) || state.eligibleLeaders().contains(broker))
+                && !state.asideReplicas().contains(broker);
     }
 
     void onFailure(int broker, Machine.Failure failure) {

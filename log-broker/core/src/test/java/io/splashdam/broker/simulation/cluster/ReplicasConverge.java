@@ -42,11 +42,17 @@ final class ReplicasConverge {
         if (state.isr().size() < state.replicas().size()) {
             return "all replicas of " + partition.id + " are in sync: " + state;
         }
+        if (!state.asideReplicas().isEmpty()) {
+            return "all replicas of " + partition.id + " have returned: " + state;
+        }
         Partition leader = cluster.machine(state.leader()).replica(partition.id);
         for (Machine machine : cluster.machines) {
             Partition replica = machine.replica(partition.id);
             if (leader == null || state.replicas().contains(machine.id) == (replica == null)) {
                 return partition.id + " is on exactly the brokers " + state.replicas();
+            }
+            if (replica != null && !replica.log().damage().isSound() && state.replicas().size() > 1) {
+                return partition.id + " on broker " + machine.id + " is repaired";
             }
             if (replica != null
                     && (replica.highWatermark() != leader.endOffset()

@@ -39,11 +39,11 @@ final class SimulatedBroker {
     final LogDirectory directory;
     final InlineRing ring;
     final Coordinators coordinators;
+    final SimulatedReplication replication;
     final List<ServedFetch> waitingFetches = new ArrayList<>();
 
     private final Timeline time;
     private final InstantSource clock;
-    private final SimulatedReplication replication;
     private ClusterImage image;
     private boolean isFlushScheduled;
 
@@ -75,7 +75,7 @@ final class SimulatedBroker {
                 directory,
                 components,
                 coordinators,
-                new SimulatedReplication.Ports(controller, peers, process, next -> image = next));
+                new SimulatedReplication.Ports(controller, machine.session(), peers, process, next -> image = next));
         process.every(500, ring::stepCheckpoint);
         process.every(1_000, replication::applyRetention);
         process.every(300, new SimulatedCleaner(time, this, clock)::step);

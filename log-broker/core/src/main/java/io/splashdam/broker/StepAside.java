@@ -1,0 +1,206 @@
+package io.splashdam.broker;
+
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.cluster.TopicChanges;
+import io.splashdam.broker.follower.Scheduler;
+import io.splashdam.broker.log.LogDamage;
+import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.partition.Partitions;
+import io.splashdam.broker.replication.AsideChannel;
+import io.splashdam.broker.replication.AsideRules;
+import io.splashdam.broker.replication.AsideRules.Condition;
+import io.splashdam.broker.replication.AsideRules.Step;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes replicas that are damaged or hindered out of the in-sync replicas and the elections, and brings them back (ADR 76).
+ *
+ * <p>Thread-safe. It uses neither the disk, nor the ring, nor the lock of {@link Replication}, so it works while those
+ * hang. For the same reason its scheduler must not run anything else.
+ */
+final class StepAside {
+    private static final long RETRY_MS = 250;
+
+    private final Partitions partitions;
+    private final AsideChannel controller;
+    private final Scheduler scheduler;
+    private final List<Cause> causes = new CopyOnWriteArrayList<>();
+    private final Map<PartitionLog, Copy> copies = new HashMap<>();
+    private ClusterImage image;
+    private boolean isScheduled;
+
+    /** Represents a reason to step aside, until it ends. */
+    final class Cause {
+        private final Condition condition;
+        private final Predicate<TopicIdPartition> replicas;
+
+        private Cause(Condition condition, Predicate<TopicIdPartition> replicas) {
+            this.condition = condition;
+            this.replicas = replicas;
+        }
+
+        /** Lets the replicas return as soon as they are in sync. */
+        void end() {
+            causes.remove(this);
+            wakeUp();
+        }
+    }
+
+    /**
+     * The leader may add a replica to the ISR because of a fetch from before its log was cut. Being in sync therefore
+     * proves nothing, unless the log has its former length, or has been removed from the ISR once more.
+     */
+    private static final class Copy {
+        private long formerEnd = Long.MAX_VALUE;
+        private boolean isLeaving = true;
+    }
+
+    StepAside(Partitions partitions, ClusterImage image, AsideChannel controller, Scheduler scheduler) {
+        this.partitions = partitions;
+        this.image = image;
+        this.controller = controller;
+        this.scheduler = scheduler;
+    }
+
+    /** Gives up all roles wherever another replica can lead, and stops fetching. For a disk or thread that hangs. */
+    Cause withdraw() {
+        return begin(new Cause(Condition.HINDERED, id -> true));
+    }
+
+    /** Gives up the leadership of replicas wherever another one can lead. They follow and may be in sync meanwhile. */
+    Cause resign(Predicate<TopicIdPartition> replicas) {
+        return begin(new Cause(Condition.FOLLOWING, replicas));
+    }
+
+    private Cause begin(Cause cause) {
+        causes.add(cause);
+        wakeUp();
+        return cause;
+    }
+
+    /** Returns whether a follower must not fetch. Takes no lock. */
+    boolean isPaused(Partition follower) {
+        return follower.log().damage().isDamaged() || (!causes.isEmpty() && byCauses(follower) == Condition.HINDERED);
+    }
+
+    private Condition byCauses(Partition replica) {
+        Condition worst = Condition.SOUND;
+        for (Cause each : causes) {
+            if (each.condition.compareTo(worst) > 0 && each.replicas.test(replica.log().id())) {
+                worst = each.condition;
+            }
+        }
+        return worst;
+    }
+
+    /** Takes over new metadata, possibly before the replicas have their new roles. */
+    synchronized void onImage(ClusterImage next) {
+        boolean isAffected = TopicChanges.between(image, next).changed().stream()
+                .flatMap(topic -> topic.assignment().stream())
+                .anyMatch(state -> state.asideReplicas().contains(next.nodeId()));
+        image = next;
+        if (isAffected) {
+            wakeUp();
+        }
+    }
+
+    /** Compares all replicas with the metadata soon, and repeatedly until nothing is left to do. */
+    synchronized void wakeUp() {
+        if (!isScheduled) {
+            isScheduled = true;
+            scheduler.schedule(0, this::check);
+        }
+    }
+
+    /** Has one request in flight, so that requests rarely overtake each other. */
+    private synchronized void check() {
+        List<TopicIdPartition> leaving = new ArrayList<>();
+        List<TopicIdPartition> returning = new ArrayList<>();
+        copies.keySet().removeIf(log -> log.isDeleted() || log.damage().isSound());
+        isScheduled = !causes.isEmpty();
+        for (Partition each : partitions.all()) {
+            AsideRules rules = rulesOf(each);
+            Step step = rules == null ? Step.NONE : rules.next(conditionOf(each, rules), each.endOffset() > 0);
+            if (step != Step.NONE) {
+                (step == Step.LEAVE ? leaving : returning).add(each.log().id());
+                isScheduled = true;
+            }
+        }
+        if (isScheduled) {
+            send(leaving, true, () -> send(returning, false, () -> scheduler.schedule(RETRY_MS, this::check)));
+        }
+    }
+
+    private void send(List<TopicIdPartition> replicas, boolean isAside, Runnable then) {
+        int count = Math.min(replicas.size(), AsideChannel.MAX_REPLICAS);
+        if (count == 0) {
+            then.run();
+        } else {
+            controller.setAside(
+                    replicas.subList(0, count),
+                    isAside,
+                    () -> send(replicas.subList(count, replicas.size()), isAside, then));
+        }
+    }
+
+    private @Nullable AsideRules rulesOf(Partition replica) {
+        PartitionImage state = Replicas.assignmentOf(replica.log().id(), image);
+        return state == null || !state.replicas().contains(image.nodeId())
+                ? null
+                : new AsideRules(image.nodeId(), state, image::broker);
+    }
+
+    private Condition conditionOf(Partition replica, AsideRules rules) {
+        LogDamage damage = replica.log().damage();
+        if (!damage.isIncomplete()) {
+            return damage.isDamaged() ? Condition.HINDERED : byCauses(replica);
+        }
+        Copy copy = copies.computeIfAbsent(replica.log(), log -> new Copy());
+        if (copy.isLeaving && !rules.isInSync()) {
+            copy.formerEnd = 0;
+        }
+        boolean isCopied = replica.flushedEnd() >= copy.formerEnd && !damage.isDamaged();
+        copy.isLeaving = rules.isInSync() && !isCopied;
+        return isCopied ? Condition.COPIED : Condition.INCOMPLETE;
+    }
+
+    /** Returns whether another replica has taken over, so that the damaged part of a log may be set aside. */
+    synchronized boolean isRelieved(Partition replica) {
+        AsideRules rules = rulesOf(replica);
+        return rules != null && rules.isAside() && !rules.isInSync() && rules.hasOtherLeader();
+    }
+
+    /** Notes that a log is about to be cut. */
+    synchronized void onCut(PartitionLog log, long formerEnd) {
+        Copy copy = new Copy();
+        copy.formerEnd = formerEnd;
+        copy.isLeaving = false;
+        copies.put(log, copy);
+    }
+
+    /** Returns whether an incomplete replica has all committed records again. */
+    synchronized boolean isInSyncAgain(Partition replica) {
+        AsideRules rules = rulesOf(replica);
+        return rules != null
+                && conditionOf(replica, rules) == Condition.COPIED
+                && rules.isInSync()
+                && rules.hasOtherLeader();
+    }
+
+    /** Returns whether the controller would elect no incomplete replica. The broker stays fenced until then. */
+    synchronized boolean isSafeToUnfence() {
+        return partitions.all().stream()
+                .filter(each -> each.log().damage().isIncomplete())
+                .map(this::rulesOf)
+                .allMatch(rules -> rules == null || rules.isAside());
+    }
+}

@@ -1,0 +1,182 @@
+package io.splashdam.broker.log;
+
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.observe.EventLine;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds what is known about the damage of one log. In a cluster it is kept in the file {@code damage} (ADR 76).
+ *
+ * <pre>
+ *  sound ─ report ─► damaged ─ segments are set aside ─► incomplete ─ in sync again ─► sound
+ * </pre>
+ *
+ * <p>A damaged log has its correct end, so it may lead if no other replica can. An incomplete log lacks records that it
+ * has acknowledged. It never leads, because the other replicas would truncate their logs to match it. Thread-safe.
+ */
+public final class LogDamage {
+    /** The name of the file in the directory of a log. */
+    public static final String FILE = "damage";
+
+    /** Stands for no offset, and is greater than all others. */
+    public static final long NONE = Long.MAX_VALUE;
+
+    private static final Logger log = LoggerFactory.getLogger(LogDamage.class);
+    private static final Pattern FORMAT = Pattern.compile(
+            "incomplete=(true|false)\ndamaged=(\\d{1,18}|none)\ncutting=(\\d{1,18}|none)\nreason=(.*)\n");
+    private static final State SOUND = new State(false, NONE, NONE, "");
+
+    private final Disk disk;
+    private final String directory;
+
+    /** Held while the file is written. Reports use the lock of this object, so they never wait for the disk. */
+    private final Object fileLock = new Object();
+
+    private volatile State state;
+    private State stored;
+
+    /** @param cutOffset the new end of the log while its segments are being set aside */
+    private record State(boolean isIncomplete, long offset, long cutOffset, String reason) {}
+
+    /** Reads the file. Recovery does so before it opens the log. */
+    public LogDamage(Disk disk, String directory) throws IOException {
+        this.disk = disk;
+        this.directory = directory;
+        state = disk.exists(path()) ? read() : SOUND;
+        stored = state;
+    }
+
+    private State read() throws IOException {
+        Matcher file = FORMAT.matcher(StandardCharsets.UTF_8.decode(LogFiles.read(disk, path())));
+        return file.matches()
+                ? new State(file.group(1).equals("true"), parse(file.group(2)), parse(file.group(3)), file.group(4))
+                : new State(true, 0, NONE, path() + " is damaged");
+    }
+
+    private static long parse(String offset) {
+        return offset.equals("none") ? NONE : Long.parseLong(offset);
+    }
+
+    private static String format(long offset) {
+        return offset == NONE ? "none" : String.valueOf(offset);
+    }
+
+    private String path() {
+        return directory + '/' + FILE;
+    }
+
+    /**
+     * Reports that records from an offset on cannot be trusted, although the log has its correct end. Neither blocks nor
+     * uses the disk, and logs only news. In a cluster the replica then steps aside and is copied again.
+     */
+    public synchronized void report(long offset, String reason) {
+        if (offset < state.offset) {
+            state = new State(state.isIncomplete, Math.max(0, offset), state.cutOffset, oneLine(reason));
+            announce(offset, reason);
+        }
+    }
+
+    /**
+     * Records that the log may lack acknowledged records from an offset on. Recovery must call this before it shortens
+     * the log. Returns when the file is on the disk.
+     */
+    public void reportMissing(long offset, String reason) throws IOException {
+        synchronized (this) {
+            state = new State(true, state.offset, state.cutOffset, oneLine(reason));
+        }
+        announce(offset, reason);
+        store();
+    }
+
+    private static String oneLine(String text) {
+        return text.replaceAll("\\R", " ");
+    }
+
+    private void announce(long offset, String reason) {
+        log.warn(EventLine.of("replica.damaged")
+                .with("partition", directory.substring(directory.lastIndexOf('/') + 1))
+                .with("offset", offset)
+                .with("reason", reason)
+                .toString());
+    }
+
+    /** Returns whether the log is neither damaged nor incomplete. */
+    public boolean isSound() {
+        return !isDamaged() && !isIncomplete();
+    }
+
+    /** Returns whether the log contains records that cannot be trusted. */
+    public boolean isDamaged() {
+        return state.offset != NONE;
+    }
+
+    /** Returns whether the log may lack records that it has acknowledged. */
+    public boolean isIncomplete() {
+        return state.isIncomplete;
+    }
+
+    /** Returns the first offset that cannot be trusted, or {@link #NONE}. */
+    public long offset() {
+        return state.offset;
+    }
+
+    /** Returns the description of the last damage. */
+    public String reason() {
+        return state.reason;
+    }
+
+    /** Returns the new end of a log whose segments are being set aside, or {@link #NONE}. */
+    public long cutOffset() {
+        return state.cutOffset;
+    }
+
+    /** Records that the segments from an offset on are about to be set aside. */
+    void beginCut(long offset) throws IOException {
+        synchronized (this) {
+            state = new State(true, state.offset, offset, state.reason);
+        }
+        store();
+    }
+
+    /** Records that the segments have been set aside. Damage that was reported meanwhile below them remains. */
+    public void finishCut(boolean isEmpty) throws IOException {
+        synchronized (this) {
+            long remaining = isEmpty || state.offset >= state.cutOffset ? NONE : state.offset;
+            state = new State(true, remaining, NONE, state.reason);
+        }
+        store();
+    }
+
+    /** Records that the log has all committed records again. */
+    public void markComplete() throws IOException {
+        synchronized (this) {
+            state = isDamaged() ? new State(false, state.offset, NONE, state.reason) : SOUND;
+        }
+        store();
+    }
+
+    /** Writes or deletes the file if it is outdated. */
+    public void store() throws IOException {
+        synchronized (fileLock) {
+            State next = state;
+            if (next.equals(stored)) {
+                return;
+            }
+            if (next.equals(SOUND)) {
+                disk.delete(path());
+            } else {
+                String text = "incomplete=" + next.isIncomplete + "\ndamaged=" + format(next.offset) + "\ncutting="
+                        + format(next.cutOffset) + "\nreason=" + next.reason + '\n';
+                LogFiles.replace(disk, path(), StandardCharsets.UTF_8.encode(text));
+            }
+            disk.forceDirectory(directory);
+            stored = next;
+        }
+    }
+}

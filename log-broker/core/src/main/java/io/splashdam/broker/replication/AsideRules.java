@@ -1,0 +1,96 @@
+package io.splashdam.broker.replication;
+
+import io.splashdam.broker.cluster.BrokerImage;
+import io.splashdam.broker.cluster.PartitionImage;
+import java.util.List;
+
+/**
+ * Decides whether a replica steps aside or returns (ADR 76). It compares the metadata with the condition of the replica,
+ * so requests that were lost, delayed or based on old metadata are corrected by later ones.
+ *
+ * @param self the id of this broker
+ * @param state the partition
+ * @param brokers looks up the registrations of brokers
+ */
+public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers brokers) {
+    /** Specifies what a replica is able to do, from the most to the least. */
+    public enum Condition {
+        /** It can lead and follow. */
+        SOUND,
+        /** It can follow, but another replica should lead. */
+        FOLLOWING,
+        /** It has all its records, but should neither lead nor count as in sync. */
+        HINDERED,
+        /** It has copied lost records, and only waits for the leader to confirm that it is in sync. */
+        COPIED,
+        /** It may lack committed records. */
+        INCOMPLETE
+    }
+
+    /** Specifies the request to the controller. */
+    public enum Step {
+        NONE,
+        LEAVE,
+        RETURN
+    }
+
+    /**
+     * Returns the next request.
+     *
+     * @param hasRecords whether the log has ever had records. The replica of a replaced disk must not become the leader
+     */
+    public Step next(Condition condition, boolean hasRecords) {
+        if (condition == Condition.INCOMPLETE || condition == Condition.COPIED) {
+            boolean mayBeInSync = condition == Condition.COPIED && hasOtherLeader();
+            return !isAside() || (isInSync() && !mayBeInSync) ? Step.LEAVE : Step.NONE;
+        }
+        if (state.leader() == PartitionImage.NO_LEADER) {
+            // The controller elects a replica not when it returns, but at the next request.
+            return isLastResort(hasRecords) && (isAside() || isActive(self)) ? Step.RETURN : Step.NONE;
+        }
+        if (condition == Condition.SOUND) {
+            return isAside() && isInSync() ? Step.RETURN : Step.NONE;
+        }
+        boolean isDue = !isAside() || (isInSync() && condition == Condition.HINDERED);
+        return isDue && (hasOtherLeader() || hasSuccessor()) ? Step.LEAVE : Step.NONE;
+    }
+
+    private boolean isLastResort(boolean hasRecords) {
+        boolean isLastLeader = state.isr().isEmpty()
+                && state.eligibleLeaders().isEmpty()
+                && state.lastKnownEligibleLeaders().contains(self);
+        return isInSync()
+                || (state.isr().isEmpty() && state.eligibleLeaders().contains(self))
+                || (hasRecords && (isLastLeader || isAside()));
+    }
+
+    /** If the leader is in sync alone, the controller elects an eligible leader replica (KIP-966). */
+    private boolean hasSuccessor() {
+        List<Integer> candidates = state.isr().size() > 1 ? state.isr() : state.eligibleLeaders();
+        return candidates.stream()
+                .anyMatch(id -> id != self
+                        && isActive(id)
+                        && state.replicas().contains(id)
+                        && !state.asideReplicas().contains(id));
+    }
+
+    private boolean isActive(int id) {
+        BrokerImage broker = brokers.of(id);
+        return broker != null && broker.isActive();
+    }
+
+    /** Returns whether the controller does not elect this replica. */
+    public boolean isAside() {
+        return state.asideReplicas().contains(self);
+    }
+
+    /** Returns whether this replica is in the ISR. */
+    public boolean isInSync() {
+        return state.isr().contains(self);
+    }
+
+    /** Returns whether another replica leads. */
+    public boolean hasOtherLeader() {
+        return state.leader() != PartitionImage.NO_LEADER && state.leader() != self;
+    }
+}

@@ -1,0 +1,115 @@
+package io.splashdam.broker.simulation.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.log.LogDamage;
+import io.splashdam.broker.log.segment.AsideFiles;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tells histories in which replicas step aside or are copied again (ADR 76). */
+class RepairTest {
+    private static final String[] KEYS = "a b c d e f g h".split(" ");
+
+    private static Script written(List<Integer> replicas, int minIsr, Map<String, String> settings) {
+        Script script = new Script(replicas, minIsr, settings);
+        script.commit(KEYS);
+        return script;
+    }
+
+    private static LogDamage damageOf(Script script, int broker) {
+        return script.replica(broker).log().damage();
+    }
+
+    private static List<String> asideFilesOf(Script script, int broker) throws IOException {
+        return AsideFiles.list(
+                script.cluster.machine(broker).disk(), script.replica(broker).log().directory());
+    }
+
+    private static void assertHeals(Script script) throws IOException {
+        script.heal();
+        for (int broker : script.partition.state().replicas()) {
+            assertThat(script.keysOn(broker)).containsExactly(KEYS);
+            assertThat(asideFilesOf(script, broker)).isEmpty();
+        }
+    }
+
+    @Test
+    void damagedLeaderHandsOverAndCopiesItsRecordsAgain() throws IOException {
+        for (String policy : List.of("delete", "compact")) {
+            Script script = written(List.of(1, 2, 3), 2, Map.of("cleanup.policy", policy));
+            damageOf(script, 1).report(5, "test");
+            script.awaitLeader(2);
+            assertHeals(script);
+        }
+    }
+
+    @Test
+    void hinderedLeaderStaysUntilAnotherReplicaCanTakeOver() throws IOException {
+        Script script = written(List.of(1, 2), 1, Map.of());
+        script.fail(2, Machine.Failure.KILL);
+        Runnable end = script.cluster.machine(1).broker().replication.stepAside(false);
+        script.cluster.time.runFor(2_000);
+        assertThat(script.partition.state().leaderEpoch()).isZero();
+
+        script.start(2);
+        script.awaitLeader(2);
+        script.cluster.time.runFor(2_000);
+        assertThat(script.partition.state().isr()).containsExactly(2);
+        end.run();
+        assertHeals(script);
+    }
+
+    @Test
+    void replicasThatStepAsideTogetherKeepALeader() throws IOException {
+        for (int minIsr = 1; minIsr <= 2; minIsr++) {
+            Script script = written(List.of(1, 2), minIsr, Map.of());
+            Runnable first = script.cluster.machine(1).broker().replication.stepAside(false);
+            Runnable second = script.cluster.machine(2).broker().replication.stepAside(false);
+            script.cluster.time.runFor(3_000);
+            script.awaitLeader(script.partition.state().leader());
+            first.run();
+            second.run();
+            assertHeals(script);
+        }
+    }
+
+    @Test
+    void incompleteReplicaIsNotElectedAfterARestart() throws IOException {
+        Script script = written(List.of(1, 2), 2, Map.of());
+        script.isolate(1);
+        damageOf(script, 1).report(5, "test");
+        script.cluster.await("the log is cut", damageOf(script, 1)::isIncomplete);
+        script.fail(2, Machine.Failure.KILL);
+        script.fail(1, Machine.Failure.POWER_LOSS);
+        script.start(1);
+        script.cluster.time.runFor(2_000);
+
+        assertThat(script.partition.state().leader()).isNegative();
+        assertThat(asideFilesOf(script, 1)).isNotEmpty();
+        assertHeals(script);
+    }
+
+    @Test
+    void repairContinuesAfterACrashAtAnyStep() throws IOException {
+        for (int operations = 0; operations < 70; operations += 2) {
+            Script script = written(List.of(1, 2), 2, Map.of());
+            Machine machine = script.cluster.machine(1);
+            script.isolate(1);
+            damageOf(script, 1).report(operations % 4 == 0 ? 0 : 5, "test");
+            machine.crashAfter(operations, () -> {
+                script.fail(1, Machine.Failure.POWER_LOSS);
+                machine.start();
+            });
+            script.cluster.time.runFor(1_500);
+            machine.disk().crashAfter(Long.MAX_VALUE / 2);
+            script.start(1);
+
+            assertThat(script.replica(1).endOffset() == KEYS.length || !asideFilesOf(script, 1).isEmpty())
+                    .isTrue();
+            assertHeals(script);
+        }
+    }
+}
