@@ -54,7 +54,11 @@ final class ClusterNode implements NodeMode {
                 .open(config, controlPlane.interBrokerListener(), published, authentication);
         toClose.push(peers);
         // The image is newer than every log here, so a log that it does not assign has been deleted or moved.
-        return new Loaded(controlPlane.register(), controlPlane.controller(published), topicId -> true, peers);
+        ClusterImage registered = controlPlane.register(opened.lastRun().doubt() != null);
+        if (controlPlane.claimsAllRecords()) {
+            opened.lastRun().expectUnforcedBatches();
+        }
+        return new Loaded(registered, controlPlane.controller(published), topicId -> true, peers);
     }
 
     @Override

@@ -31,9 +31,13 @@ public interface ControlPlane extends IsrChannel, AsideChannel, AutoCloseable {
      * Registers this process as a fenced broker and starts its heartbeats. Blocks until the metadata contains the
      * registration, so the image is newer than any that an earlier process has seen.
      *
+     * @param mayHaveLostRecords whether the logs give a reason why the broker must not remain an eligible leader
      * @throws IOException if the broker cannot join. The message is a single line with the reason and a remedy
      */
-    ClusterImage register() throws IOException;
+    ClusterImage register(boolean mayHaveLostRecords) throws IOException;
+
+    /** Returns whether the registration says that the broker has lost no records, so that it remains eligible (KIP-966). */
+    boolean claimsAllRecords();
 
     /**
      * Returns the operations that change the metadata.

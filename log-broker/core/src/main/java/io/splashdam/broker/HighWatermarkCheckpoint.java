@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.PartitionMetadata;
 import io.splashdam.broker.log.TopicIdPartition;
@@ -8,7 +9,6 @@ import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.replication.Watermarks;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * Stores the high watermark and the last stable offset of each replica, so that a restarted leader can serve committed
  * records before its followers are back. Logs are never truncated to these offsets, so offsets that are too low are harmless.
  *
- * <p>The file has a line "topic-id partition high-watermark last-stable-offset" for each replica. Not thread-safe.
+ * <p>The file has a line "topic-id partition high-watermark last-stable-offset" for each replica, and a checksum.
+ * Not thread-safe.
  */
 final class HighWatermarkCheckpoint {
     private static final Logger log = LoggerFactory.getLogger(HighWatermarkCheckpoint.class);
@@ -33,7 +34,7 @@ final class HighWatermarkCheckpoint {
 
     HighWatermarkCheckpoint(Disk disk) throws IOException {
         this.disk = disk;
-        written = StandardCharsets.UTF_8.decode(LogFiles.read(disk, PATH)).toString();
+        written = CheckedText.readDerived(disk, PATH);
         LINE.matcher(written)
                 .results()
                 .forEach(line -> loaded.put(
@@ -56,7 +57,7 @@ final class HighWatermarkCheckpoint {
         }
         try {
             if (!written.contentEquals(text)) {
-                LogFiles.replace(disk, PATH, StandardCharsets.UTF_8.encode(text.toString()));
+                LogFiles.replace(disk, PATH, CheckedText.encode(text.toString()));
                 disk.forceDirectory("");
                 written = text.toString();
             }

@@ -9,15 +9,12 @@ import java.io.IOException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the periodic maintenance of all partitions: deletes old segments by retention, rolls segments by time and
  * removes expired producer ids. The work is done on the append thread.
  */
 final class Maintenance {
-    private static final Logger log = LoggerFactory.getLogger(Maintenance.class);
 
     private final Partitions partitions;
     private final Ring ring;
@@ -50,7 +47,7 @@ final class Maintenance {
             partition.log().retention().maintain(nowMs, partition.highWatermark());
             partition.log().appender().producers().expire(nowMs, producerExpirationMs.getAsLong());
         } catch (CorruptLogException e) {
-            log.error("{}: retention failed and will be retried", partition, e);
+            partition.log().damage().report(e);
         } catch (IOException e) {
             // The next round retries.
             writeOutage.begin("retention of " + partition, e);

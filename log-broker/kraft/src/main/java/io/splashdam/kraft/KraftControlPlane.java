@@ -55,6 +55,7 @@ final class KraftControlPlane implements ControlPlane {
     private final ClusterConfig cluster;
     private final QuorumNode node;
     private final PreviousEpoch previousEpoch;
+    private long cleanEpoch = PreviousEpoch.NONE;
     private final ReplicaDurability durability;
     private final ProducerIds producerIds = new ProducerIds(this::allocateProducerIds);
     private volatile @Nullable Session session;
@@ -85,11 +86,12 @@ final class KraftControlPlane implements ControlPlane {
     }
 
     @Override
-    public ClusterImage register() throws IOException {
+    public ClusterImage register(boolean mayHaveLostRecords) throws IOException {
         RaftNode raft = node.raft();
         var channel = components.add(new ControllerChannel(
                 "splashdam-heartbeat", raft::leader, cluster.sessionTimeoutMs() / 2, node.toControllers()));
-        var request = Registration.request(config, raft.identity(), Uuid.randomUuid(), previousEpoch.read());
+        cleanEpoch = mayHaveLostRecords ? PreviousEpoch.NONE : previousEpoch.read();
+        var request = Registration.request(config, raft.identity(), Uuid.randomUuid(), cleanEpoch);
         long epoch = Registration.send(request, channel, node.waiting(), cluster.sessionTimeoutMs());
         previousEpoch.markRegistered(epoch);
         session = startSession(epoch, channel);
@@ -131,6 +133,11 @@ final class KraftControlPlane implements ControlPlane {
 
     private Session session() {
         return Objects.requireNonNull(session, "Expected a registered broker, but register() has not returned");
+    }
+
+    @Override
+    public boolean claimsAllRecords() {
+        return cleanEpoch != PreviousEpoch.NONE;
     }
 
     @Override

@@ -125,6 +125,9 @@ final class Follower {
         }
         ByteBuffer batches = fetched.batches();
         int validBytes = validBytes(batches);
+        if (validBytes < 0) {
+            return new Retry("the offsets after " + partition.flushedEnd() + " are not in ascending order on the leader");
+        }
         if (validBytes > 0 || !view.wrap(batches, batches.position()).isComplete()) {
             return new Append(new Records(
                     batches.slice(batches.position(), validBytes), fetched.highWatermark(), fetched.logStartOffset()));
@@ -160,17 +163,28 @@ final class Follower {
     /**
      * Returns the size of the batches that can be appended. Their records are not checked: the leader has done so, and a
      * replica must equal its log in any case.
+     *
+     * <p>A base offset that is too high looks like a gap, and only the next batch reveals it. The last batch is therefore
+     * left for the next fetch if it follows a gap, and the result is -1 if the first batch is revealed like this.
      */
     private int validBytes(ByteBuffer batches) {
         long end = partition.flushedEnd();
         long nextOffset = end;
         int at = batches.position();
+        int afterGap = -1;
         while (view.wrap(batches, at).isComplete()
                 && isIntact()
                 && view.baseOffset() >= nextOffset
                 && view.lastOffset() - end <= Integer.MAX_VALUE) {
+            afterGap = view.baseOffset() > nextOffset ? at : -1;
             nextOffset = view.nextOffset();
             at += view.sizeBytes();
+        }
+        if (afterGap > batches.position()) {
+            return afterGap - batches.position();
+        }
+        if (afterGap >= 0 && view.hasHeader() && view.baseOffset() < nextOffset) {
+            return -1;
         }
         return at - batches.position();
     }

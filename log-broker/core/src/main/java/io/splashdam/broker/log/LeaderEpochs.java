@@ -1,7 +1,10 @@
 package io.splashdam.broker.log;
 
+import java.util.List;
+import java.io.IOException;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.CheckedText;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Holds the leader epochs of a log with their start offsets (KIP-101), both in ascending order. Immutable.
  *
  * <p>Stored in the format of Kafka's {@code leader-epoch-checkpoint}: a line with the version 0, a line with the number
- * of entries, and a line "epoch offset" for each entry.
+ * of entries, and a line "epoch offset" for each entry. A line with a checksum follows.
  */
 public record LeaderEpochs(int[] epochs, long[] startOffsets) {
     public static final LeaderEpochs NONE = new LeaderEpochs(new int[0], new long[0]);
@@ -86,7 +89,7 @@ public record LeaderEpochs(int[] epochs, long[] startOffsets) {
     }
 
     /** Returns the epoch of the record at {@code offset}, or -1 if it is not known. */
-    int at(long offset) {
+    public int at(long offset) {
         int found = -1;
         for (int i = 0; i < epochs.length && startOffsets[i] <= offset; i++) {
             found = epochs[i];
@@ -99,29 +102,20 @@ public record LeaderEpochs(int[] epochs, long[] startOffsets) {
         for (int i = 0; i < epochs.length; i++) {
             text.append(epochs[i]).append(' ').append(startOffsets[i]).append('\n');
         }
-        return ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8));
+        return CheckedText.encode(text.toString());
     }
 
-    /** Decodes the file. Returns null if it is not valid; the epochs are then rebuilt from the batches. */
-    static @Nullable public LeaderEpochs decode(ByteBuffer bytes) {
-        String[] lines = StandardCharsets.UTF_8.decode(bytes).toString().split("\n", -1);
-        try {
-            int count = lines.length < 2 || !lines[0].equals("0") ? -1 : Integer.parseInt(lines[1]);
-            if (count < 0 || lines.length < count + 2) {
-                return null;
-            }
-            LeaderEpochs epochs = NONE;
-            for (int i = 0; i < count; i++) {
-                String[] words = lines[i + 2].split(" ", -1);
-                LeaderEpochs next = epochs.assign(Integer.parseInt(words[0]), Long.parseLong(words[1]));
-                if (next.epochs.length != i + 1) {
-                    return null;
-                }
-                epochs = next;
-            }
-            return epochs;
-        } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
+    /** Reads the file. Returns null if it is missing or damaged; the epochs are then rebuilt from the batches. */
+    public static @Nullable LeaderEpochs read(Disk disk, String directory) throws IOException {
+        List<String> lines = CheckedText.readDerived(disk, directory + '/' + FILE).lines().toList();
+        if (lines.isEmpty()) {
             return null;
         }
+        LeaderEpochs epochs = NONE;
+        for (String line : lines.subList(2, lines.size())) {
+            String[] words = line.split(" ", -1);
+            epochs = epochs.assign(Integer.parseInt(words[0]), Long.parseLong(words[1]));
+        }
+        return epochs;
     }
 }

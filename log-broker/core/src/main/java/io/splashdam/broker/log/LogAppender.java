@@ -25,6 +25,9 @@ public final class LogAppender {
      */
     static final int SNAPSHOT_INTERVAL_BYTES = 64 << 20;
 
+    /** For this long, written batches are sent from the page cache without being read first (ADR 75). */
+    private static final long FRESH_MS = 1_000;
+
     private static final Logger logger = LoggerFactory.getLogger(LogAppender.class);
 
     private final PartitionLog log;
@@ -36,6 +39,14 @@ public final class LogAppender {
     private ProducerStates producers;
     private int snapshotPosition;
     private long unforcedMessages;
+    private volatile Fresh fresh = new Fresh(Long.MAX_VALUE, 0);
+
+    /** The batches from this offset on were written at or after this time. */
+    private record Fresh(long offset, long sinceMs) {
+        boolean lastsAt(long nowMs) {
+            return nowMs >= sinceMs && nowMs - sinceMs < FRESH_MS;
+        }
+    }
 
     LogAppender(PartitionLog log, LogServices services, ProducerSnapshots producerSnapshots, ProducerStates producers) {
         this.log = log;
@@ -140,8 +151,9 @@ public final class LogAppender {
             // Added before the new log end is published, because a checkpoint may start at any time.
             log.coverage().noteAtomic(before);
         }
-        log.setEnd(new LogEnd(staged.nextOffset(), segment, position + bytes));
+        log.setEnd(new LogEnd(staged.nextOffset(), segment, position + bytes, segment.digest()));
         staged.clear(log.end().offset());
+        noteWritten(before.offset(), nowMs);
         services.noteDirty(log);
         writeProducerSnapshotIfDue();
         return new WrittenBatches(
@@ -154,6 +166,18 @@ public final class LogAppender {
                 segment,
                 position,
                 isAtomic);
+    }
+
+    private void noteWritten(long baseOffset, long nowMs) {
+        if (!fresh.lastsAt(nowMs)) {
+            fresh = new Fresh(baseOffset, nowMs);
+        }
+    }
+
+    /** Returns whether the batches from {@code offset} on have just been written. May be called by any thread. */
+    boolean isFresh(long offset) {
+        Fresh known = fresh;
+        return offset >= known.offset() && known.lastsAt(services.nowMs());
     }
 
     /** Forces the segment if {@code flush.messages} requires it. As in Kafka, the append waits for this. */
@@ -236,7 +260,7 @@ public final class LogAppender {
         Segment next = Segment.empty(
                 services.files(), log.directory(), before.offset(), nowMs, services.jitterMs(log.config()));
         log.segments().add(next);
-        log.setEnd(new LogEnd(before.offset(), next, 0));
+        log.setEnd(LogEnd.atStartOf(next));
         snapshotPosition = 0;
         services.noteDirty(log);
     }

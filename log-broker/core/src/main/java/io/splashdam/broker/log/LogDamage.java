@@ -1,10 +1,11 @@
 package io.splashdam.broker.log;
 
+import io.splashdam.broker.log.disk.CheckedText;
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.observe.EventLine;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -53,7 +54,7 @@ public final class LogDamage {
     }
 
     private State read() throws IOException {
-        Matcher file = FORMAT.matcher(StandardCharsets.UTF_8.decode(LogFiles.read(disk, path())));
+        Matcher file = FORMAT.matcher(String.valueOf(CheckedText.decode(LogFiles.read(disk, path()))));
         return file.matches()
                 ? new State(file.group(1).equals("true"), parse(file.group(2)), parse(file.group(3)), file.group(4))
                 : new State(true, 0, NONE, path() + " is damaged");
@@ -91,6 +92,23 @@ public final class LogDamage {
             state = new State(true, state.offset, state.cutOffset, oneLine(reason));
         }
         announce(offset, reason);
+        store();
+    }
+
+    /** Reports damage that a read has met, like {@link #report(long, String)}. */
+    public void report(CorruptLogException found) {
+        report(found.offset(), String.valueOf(found.getMessage()));
+    }
+
+    /**
+     * Records damage because of which the end of the log, its producers or its leader epochs are not known. Returns when
+     * the file is on the disk.
+     */
+    public void reportFatal(CorruptLogException found) throws IOException {
+        synchronized (this) {
+            report(found);
+            state = new State(true, state.offset, state.cutOffset, state.reason);
+        }
         store();
     }
 
@@ -173,7 +191,7 @@ public final class LogDamage {
             } else {
                 String text = "incomplete=" + next.isIncomplete + "\ndamaged=" + format(next.offset) + "\ncutting="
                         + format(next.cutOffset) + "\nreason=" + next.reason + '\n';
-                LogFiles.replace(disk, path(), StandardCharsets.UTF_8.encode(text));
+                LogFiles.replace(disk, path(), CheckedText.encode(text));
             }
             disk.forceDirectory(directory);
             stored = next;

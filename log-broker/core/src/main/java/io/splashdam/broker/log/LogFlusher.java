@@ -1,5 +1,7 @@
 package io.splashdam.broker.log;
 
+import java.util.Collection;
+import io.splashdam.broker.log.segment.SegmentList;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.disk.DirectoryEntries;
 import io.splashdam.broker.log.disk.Disk;
@@ -14,6 +16,7 @@ public final class LogFlusher {
     private final String directory;
     private final DirectoryEntries directoryEntries;
     private final Segments segments;
+    private final SegmentList segmentList;
     private final LeaderEpochsFile epochs;
     private final ProducerSnapshots producerSnapshots;
 
@@ -22,10 +25,12 @@ public final class LogFlusher {
             String directory,
             Segments segments,
             LeaderEpochsFile epochs,
-            ProducerSnapshots producerSnapshots) {
+            ProducerSnapshots producerSnapshots,
+            Collection<SegmentList.Entry> listed) {
         this.directory = directory;
         this.directoryEntries = new DirectoryEntries(disk, directory);
         this.segments = segments;
+        this.segmentList = new SegmentList(disk, directory, listed);
         this.epochs = epochs;
         this.producerSnapshots = producerSnapshots;
     }
@@ -61,19 +66,21 @@ public final class LogFlusher {
     }
 
     /**
-     * Writes the leader epochs and aborted transactions. This must be done before a checkpoint, because the next start
-     * searches for them only above it.
+     * Writes the leader epochs, the aborted transactions and the list of segments. This must be done before a
+     * checkpoint, because the next start searches for them only above it.
      *
      * @throws FileSystemException if the disk is full, for example. The write can be repeated
      */
     public void writeBeforeCheckpoint() throws FileSystemException {
         try {
             epochs.writeIfNew();
-            for (Segment segment : segments.all()) {
+            Segment[] all = segments.all();
+            for (Segment segment : all) {
                 if (segment.transactions().write()) {
                     directoryEntries.markDirty();
                 }
             }
+            segmentList.update(all);
         } catch (IOException e) {
             throw new FileSystemException(directory, null, FailureText.of(e));
         }

@@ -48,7 +48,20 @@ public final class LogTruncator {
      */
     public LogCheckpoint.Truncation planTruncation(long offset) throws IOException {
         Segment[] all = log.segments().all();
-        LogEnd newEnd = LogReader.endBefore(all, log.end(), Math.max(offset, log.startOffset()));
+        LogEnd newEnd;
+        try {
+            newEnd = LogReader.endBefore(all, log.end(), Math.max(offset, log.startOffset()));
+            if (newEnd.offset() > newEnd.segment().baseOffset()) {
+                newEnd.segment().transactions().load();
+            }
+        } catch (CorruptLogException e) {
+            if (!services.isReplicated()) {
+                throw e;
+            }
+            // The replica does not fetch until the damage has been set aside, and then compares its log again.
+            log.damage().report(e);
+            return new LogCheckpoint.Truncation(log.startOffset(), log.end(), () -> {});
+        }
         if (Math.min(offset, newEnd.offset()) < log.startOffset()) {
             return planRestart(Math.min(offset, newEnd.offset()));
         }
@@ -122,7 +135,7 @@ public final class LogTruncator {
     }
 
     private LogEnd inNewSegment(long offset) {
-        return new LogEnd(offset, Segment.empty(services.files(), log.directory(), offset, services.nowMs(), 0), 0);
+        return LogEnd.atStartOf(Segment.empty(services.files(), log.directory(), offset, services.nowMs(), 0));
     }
 
     private void continueAt(LogEnd newEnd) {
@@ -136,7 +149,7 @@ public final class LogTruncator {
         continueAt(newEnd);
         log.coverage().forgetAtomicFrom(newEnd.offset());
         log.segments().keep(kept);
-        newEnd.segment().truncate(newEnd.position());
+        newEnd.segment().truncate(newEnd);
         newEnd.segment().transactions().truncateTo(newEnd.offset());
         for (int i = kept.length; i < before.length; i++) {
             services.discard(before[i]);
@@ -145,6 +158,6 @@ public final class LogTruncator {
         services.disk().forceDirectory(log.directory());
         newEnd.segment().file().force();
         log.epochs().replace(log.epochs().known().truncatedTo(newEnd.offset()));
-        log.appender().setProducers(producerSnapshots.load(kept, newEnd, newEnd.offset()));
+        log.appender().setProducers(log.loadProducers(producerSnapshots, newEnd.offset()));
     }
 }

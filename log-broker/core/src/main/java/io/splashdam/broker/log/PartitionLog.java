@@ -1,5 +1,9 @@
 package io.splashdam.broker.log;
 
+import java.util.Arrays;
+import java.util.Collection;
+import io.splashdam.broker.log.segment.SegmentList;
+import io.splashdam.broker.producer.ProducerStates;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.LogReader;
@@ -45,6 +49,7 @@ public final class PartitionLog {
      *
      * @param abortsKnownTo the transaction indexes are complete for abort markers below this offset and contain none at
      *     or above it
+     * @param listed the content of the file of the {@link SegmentList}
      */
     public PartitionLog(
             TopicIdPartition id,
@@ -54,7 +59,8 @@ public final class PartitionLog {
             LogEnd end,
             long startOffset,
             LeaderEpochs epochs,
-            long abortsKnownTo)
+            long abortsKnownTo,
+            Collection<SegmentList.Entry> listed)
             throws IOException {
         this.id = id;
         this.config = config;
@@ -66,10 +72,23 @@ public final class PartitionLog {
         this.startOffset = startOffset;
         this.epochs = new LeaderEpochsFile(services.disk(), directory, epochs.startingAt(startOffset));
         var snapshots = new ProducerSnapshots(services.disk(), directory);
-        this.flusher = new LogFlusher(services.disk(), directory, this.segments, this.epochs, snapshots);
-        this.appender = new LogAppender(this, services, snapshots, snapshots.load(segments, end, abortsKnownTo));
+        this.flusher = new LogFlusher(services.disk(), directory, this.segments, this.epochs, snapshots, listed);
+        this.appender = new LogAppender(this, services, snapshots, loadProducers(snapshots, abortsKnownTo));
         this.truncator = new LogTruncator(this, services, snapshots);
         this.retention = new LogRetention(this, services);
+    }
+
+    /** A replica of a cluster does without its producers if they depend on damaged batches, until it is repaired. */
+    ProducerStates loadProducers(ProducerSnapshots snapshots, long abortsKnownTo) throws IOException {
+        try {
+            return snapshots.load(segments.all(), end, abortsKnownTo);
+        } catch (CorruptLogException e) {
+            if (!services.isReplicated()) {
+                throw e;
+            }
+            damage.reportFatal(e);
+            return new ProducerStates();
+        }
     }
 
     /** Returns the partition that this log belongs to. */
@@ -170,6 +189,7 @@ public final class PartitionLog {
      * @throws CorruptLogException if the log is damaged at this offset
      */
     public LogSlice read(long offset, int maxBytes, long endLimit, boolean atLeastOneBatch) throws IOException {
+        int truncations = truncator.count();
         // The end is read before the segments, so that the segments contain at least everything below it.
         LogEnd seenEnd = end;
         Segment[] seen = segments.all();
@@ -181,8 +201,10 @@ public final class PartitionLog {
             return LogSlice.empty(offset);
         }
         try {
-            return withoutGap(offset, LogReader.read(seen, seenEnd, offset, maxBytes, limit, atLeastOneBatch));
+            return LogReader.read(seen, seenEnd, offset, maxBytes, limit, atLeastOneBatch)
+                    .watched(appender.isFresh(offset), found -> onReadFailed(found, truncations));
         } catch (IOException e) {
+            onReadFailed(e, truncations);
             // The log may have been truncated or its start advanced during the read.
             if (offset < startOffset || offset > endOffset()) {
                 throw new OffsetOutOfRangeException(id, offset, startOffset, endOffset());
@@ -191,16 +213,18 @@ public final class PartitionLog {
         }
     }
 
-    /** Checks that the first batch contains the requested offset. Only compaction may leave gaps between offsets. */
-    private LogSlice withoutGap(long offset, LogSlice slice) throws CorruptLogException {
-        if (slice.firstBatchOffset() > offset && !config.compact() && offset >= cleanedTo && !services.isReplicated()) {
-            slice.release();
-            throw new CorruptLogException(
-                    directory,
-                    0,
-                    "expected the batch with offset " + offset + ", but the next one is " + slice.firstBatchOffset());
+    /**
+     * Reports the damage that a read has met, if any. A read also fails if its batches are removed meanwhile.
+     *
+     * @param truncations the number of truncations before the read
+     */
+    public void onReadFailed(IOException cause, int truncations) {
+        if (cause instanceof CorruptLogException found
+                && !isDeleted
+                && Arrays.stream(segments.all()).anyMatch(each -> each.hasFile(found.file()))
+                && truncator.count() == truncations) {
+            damage.report(found);
         }
-        return slice;
     }
 
     /**
@@ -225,15 +249,27 @@ public final class PartitionLog {
      * endLimit}.
      */
     public @Nullable TimestampedOffset offsetForTime(long timestampMs, long endLimit) throws IOException {
+        int truncations = truncator.count();
         LogEnd seenEnd = end;
-        return LogReader.firstAtOrAfter(
-                segments.all(), seenEnd, startOffset, timestampMs, Math.min(endLimit, seenEnd.offset()));
+        try {
+            return LogReader.firstAtOrAfter(
+                    segments.all(), seenEnd, startOffset, timestampMs, Math.min(endLimit, seenEnd.offset()));
+        } catch (CorruptLogException e) {
+            onReadFailed(e, truncations);
+            throw e;
+        }
     }
 
     /** Returns the first record with the greatest timestamp, or null if there is none below {@code endLimit}. */
     public @Nullable TimestampedOffset maxTimestamp(long endLimit) throws IOException {
+        int truncations = truncator.count();
         LogEnd seenEnd = end;
-        return LogReader.maxTimestamp(segments.all(), seenEnd, startOffset, Math.min(endLimit, seenEnd.offset()));
+        try {
+            return LogReader.maxTimestamp(segments.all(), seenEnd, startOffset, Math.min(endLimit, seenEnd.offset()));
+        } catch (CorruptLogException e) {
+            onReadFailed(e, truncations);
+            throw e;
+        }
     }
 
     /** Returns the end offset of the given leader epoch, or of the last one before it (KIP-101). */

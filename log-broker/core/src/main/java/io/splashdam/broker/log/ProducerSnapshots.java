@@ -1,11 +1,11 @@
 package io.splashdam.broker.log;
 
-import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.segment.AbortedTransaction;
-import io.splashdam.broker.log.segment.BatchScanner;
+import io.splashdam.broker.log.segment.CheckedScanner;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.Segment;
 import io.splashdam.broker.producer.CompletedTransaction;
@@ -135,18 +135,21 @@ public final class ProducerSnapshots {
         }
     }
 
+    /** Fills the empty transaction indexes of a log from its batches. */
+    public static void findAborts(Segment[] segments, LogEnd end) throws IOException {
+        replay(new ProducerStates(), segments, segments[0].baseOffset(), end, 0);
+    }
+
     private static void replay(ProducerStates into, Segment[] segments, long from, LogEnd end, long abortsKnownTo)
             throws IOException {
         for (int i = 0; i < segments.length; i++) {
             Segment segment = segments[i];
             boolean isBefore = i + 1 < segments.length && segments[i + 1].baseOffset() <= from;
-            int limit = segment == end.segment() ? end.position() : segment.sizeBytes();
-            if (isBefore || limit == 0 || from >= end.offset()) {
+            if (isBefore || LogReader.limitOf(segment, end) == 0 || from >= end.offset()) {
                 continue;
             }
-            BatchScanner scanner = new BatchScanner(segment.file().pin());
-            try {
-                scanner.open(from <= segment.baseOffset() ? 0 : segment.floorByOffset(from), limit);
+            try (CheckedScanner scanner = new CheckedScanner(segment, end)) {
+                scanner.nearOffset(from);
                 while (scanner.next()) {
                     BatchView batch = scanner.batch();
                     if (batch.baseOffset() >= from) {
@@ -156,12 +159,6 @@ public final class ProducerSnapshots {
                         }
                     }
                 }
-                if (scanner.position() < limit) {
-                    throw new CorruptLogException(
-                            segment.toString(), scanner.position(), "expected a batch, but there is none");
-                }
-            } finally {
-                segment.file().unpin();
             }
         }
     }

@@ -32,7 +32,10 @@ public final class BatchView {
     static final int LEADER_EPOCH = 12;
     static final int MAGIC_AT = 16;
     static final int CRC = 17;
-    static final int ATTRIBUTES = 21;
+
+    /** The position of the attributes, from which on the checksum covers the batch. */
+    public static final int ATTRIBUTES = 21;
+
     static final int LAST_OFFSET_DELTA = 23;
     static final int BASE_TIMESTAMP = 27;
     static final int MAX_TIMESTAMP = 35;

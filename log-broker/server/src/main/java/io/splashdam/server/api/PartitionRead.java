@@ -178,13 +178,14 @@ final class PartitionRead {
             return;
         }
         FileChannel file = records.file().channel();
-        if (file != null && !mayCopy) {
-            response.add(file, records.position(), records.bytes(), records::release);
-            slice = null;
-            return;
-        }
         try {
-            records.readInto(response.allocateRecords(records.bytes()));
+            if (file != null && !mayCopy) {
+                records.verify();
+                response.add(file, records.position(), records.bytes(), records::release);
+                slice = null;
+            } else {
+                records.readInto(response.allocateRecords(records.bytes()));
+            }
         } catch (IOException | RuntimeException e) {
             response.release();
             throw e;

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.cleaner;
 
+import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.compaction.BatchFilter;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.compaction.DirtyScan;
@@ -11,7 +12,7 @@ import io.splashdam.broker.log.LogServices;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.journal.Checkpointer;
-import io.splashdam.broker.log.segment.BatchScanner;
+import io.splashdam.broker.log.segment.CheckedScanner;
 import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.segment.Segment;
 import io.splashdam.broker.record.BatchView;
@@ -133,6 +134,9 @@ public final class LogCleaning {
             isDone = true;
         } catch (IOException | RuntimeException e) {
             isDone = true;
+            if (e instanceof CorruptLogException damage) {
+                log.onReadFailed(damage, view.truncations());
+            }
             discard(e);
             throw e;
         }
@@ -188,7 +192,7 @@ public final class LogCleaning {
                 addTransactions(transactions, limit);
                 dirty.setTransactions(transactions);
             }
-            return dirty.add(validBatch(scanner));
+            return dirty.add(scanner.whole());
         });
         end = dirty.end();
         filter = new BatchFilter(
@@ -220,7 +224,7 @@ public final class LogCleaning {
     }
 
     private interface BatchTask {
-        boolean run(BatchScanner scanner) throws IOException;
+        boolean run(CheckedScanner scanner) throws IOException;
     }
 
     /**
@@ -232,7 +236,7 @@ public final class LogCleaning {
         for (int i = LogReader.segmentOf(all, part.from()); i + 1 < all.length && all[i].baseOffset() < limit; i++) {
             boolean isWanted = forEach(
                     all[i],
-                    all[i].baseOffset() < part.from() ? all[i].floorByOffset(part.from()) : 0,
+                    part.from(),
                     scanner -> scanner.batch().baseOffset() < part.from()
                             || scanner.batch().nextOffset() <= limit && task.run(scanner));
             if (!isWanted) {
@@ -242,28 +246,22 @@ public final class LogCleaning {
         return true;
     }
 
-    private boolean forEach(Segment segment, int position, BatchTask task) throws IOException {
-        int size = segment.sizeBytes();
-        if (size == 0) {
+    /** Begins at or before the batch that contains {@code offset}. */
+    private boolean forEach(Segment segment, long offset, BatchTask task) throws IOException {
+        LogEnd logEnd = log.end();
+        if (LogReader.limitOf(segment, logEnd) == 0) {
             return true;
         }
-        BatchScanner scanner = new BatchScanner(segment.file().pin(), config.ioBufferBytes() / 2);
-        try {
+        try (CheckedScanner scanner = new CheckedScanner(segment, logEnd, config.ioBufferBytes() / 2)) {
             requireThere(segment);
-            scanner.open(position, size);
+            scanner.nearOffset(offset);
             while (scanner.next()) {
                 acquire(scanner.batch().sizeBytes());
                 if (!task.run(scanner)) {
                     return false;
                 }
             }
-            if (scanner.position() < size) {
-                throw new CorruptLogException(
-                        segment.toString(), scanner.position(), "expected a batch, but there is none");
-            }
             return true;
-        } finally {
-            segment.file().unpin();
         }
     }
 
@@ -281,15 +279,6 @@ public final class LogCleaning {
         if (!throttle.acquire(bytes)) {
             throw new CleaningAborted();
         }
-    }
-
-    private BatchView validBatch(BatchScanner scanner) throws IOException {
-        BatchView batch = scanner.whole();
-        if (!batch.isValid()) {
-            throw new CorruptLogException(
-                    log.directory(), scanner.position(), "expected a valid batch, but found " + batch);
-        }
-        return batch;
     }
 
     private void plan() throws IOException {
@@ -335,8 +324,8 @@ public final class LogCleaning {
         return new CleanedFile(services, log, group[0], group[group.length - 1], config.ioBufferBytes() / 2);
     }
 
-    private void take(Segment[] group, BatchFilter decided, BatchScanner scanner) throws IOException {
-        BatchView batch = validBatch(scanner);
+    private void take(Segment[] group, BatchFilter decided, CheckedScanner scanner) throws IOException {
+        BatchView batch = scanner.whole();
         BatchFilter.BatchRetention retention = decided.decide(batch);
         if (decided.damage() != null) {
             logger.warn(
@@ -369,18 +358,15 @@ public final class LogCleaning {
      * been removed from the segment until then.
      */
     private void copyPrefix(Segment segment, long limit, CleanedFile into) throws IOException {
-        BatchScanner scanner = new BatchScanner(segment.file().pin(), config.ioBufferBytes() / 2);
-        try {
-            requireThere(segment);
-            scanner.open(0, limit);
-            while (scanner.next()) {
-                acquire(2 * scanner.batch().sizeBytes());
-                BatchView batch = scanner.whole();
-                into.append(batch.buffer(), batch.position());
+        forEach(segment, 0, scanner -> {
+            if (scanner.position() >= limit) {
+                return false;
             }
-        } finally {
-            segment.file().unpin();
-        }
+            acquire(scanner.batch().sizeBytes());
+            BatchView batch = scanner.whole();
+            into.append(batch.buffer(), batch.position());
+            return true;
+        });
     }
 
     private void swap(CleanedFile copied) throws IOException {

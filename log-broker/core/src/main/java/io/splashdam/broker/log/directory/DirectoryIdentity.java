@@ -1,5 +1,9 @@
 package io.splashdam.broker.log.directory;
 
+import io.splashdam.broker.log.disk.CheckedText;
+import io.splashdam.broker.log.journal.JournalScan;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionMetadata;
 import io.splashdam.broker.log.disk.CorruptLogException;
@@ -23,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean isReplicated) {
     static final String FILE = "splashdam.properties";
 
+    private static final Logger log = LoggerFactory.getLogger(DirectoryIdentity.class);
+
     /** Format 1 was never released. Its single nodes hashed group ids differently from Kafka (ADR 24). */
     private static final int FORMAT = 2;
 
@@ -40,24 +46,37 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
         }
     }
 
-    /** Reads the file, or creates it if the directory is new. */
+    /** Reads the file, or creates it if the directory is new. A node of a cluster also rebuilds a damaged one. */
     static DirectoryIdentity of(Disk disk, LogDirectoryConfig config, RandomGenerator random) throws IOException {
         ByteBuffer bytes = LogFiles.read(disk, FILE);
-        if (bytes.hasRemaining()) {
-            DirectoryIdentity stored =
-                    read(disk, StandardCharsets.UTF_8.decode(bytes).toString(), config);
+        String text = StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
+        // The first builds wrote no checksum.
+        boolean isIntact = text.contains(CheckedText.KEY) ? CheckedText.decode(bytes) != null : text.contains("journal.id=") && text.endsWith("\n");
+        if (isIntact || !text.isEmpty() && !config.isReplicated()) {
+            DirectoryIdentity stored = read(disk, text, config);
+            if (!isIntact) {
+                throw damaged("the checksum does not match");
+            }
             return config.isReplicated() && !stored.isReplicated
                     ? stored.replicated().write(disk)
                     : stored;
         }
         if (disk.exists(CheckpointFile.PATH)) {
-            throw new CorruptLogException(FILE, 0, "the directory contains data, but this file is missing");
+            if (!config.isReplicated()) {
+                throw damaged("the directory contains data, but this file is missing");
+            }
+            log.warn("Rebuilding the file {}: it is missing or damaged", FILE);
         }
         String clusterId = config.clusterId();
         if (clusterId == null) {
             clusterId = PartitionMetadata.encode(new UUID(random.nextLong(), random.nextLong()));
         }
-        return new DirectoryIdentity(clusterId, config.nodeId(), random.nextLong(), config.isReplicated()).write(disk);
+        long journalId = JournalScan.findJournalId(disk, random.nextLong());
+        return new DirectoryIdentity(clusterId, config.nodeId(), journalId, config.isReplicated()).write(disk);
+    }
+
+    private static CorruptLogException damaged(String what) {
+        return new CorruptLogException(FILE, 0, what + ". Restore the file from a backup");
     }
 
     private DirectoryIdentity replicated() {
@@ -66,7 +85,7 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
 
     /** Replaces the file, and returns this object. */
     private DirectoryIdentity write(Disk disk) throws IOException {
-        LogFiles.replace(disk, FILE, ByteBuffer.wrap(text().getBytes(StandardCharsets.UTF_8)));
+        LogFiles.replace(disk, FILE, CheckedText.encode(text()));
         disk.forceDirectory("");
         return this;
     }
@@ -117,14 +136,14 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
         try {
             return Long.parseLong(value);
         } catch (NumberFormatException e) {
-            throw new CorruptLogException(FILE, 0, "expected a number for " + key + ", but found " + value);
+            throw damaged("expected a number for " + key + ", but found " + value);
         }
     }
 
     private static String require(Properties properties, String key) throws CorruptLogException {
         @Nullable String value = properties.getProperty(key);
         if (value == null) {
-            throw new CorruptLogException(FILE, 0, "expected the key " + key + ", but it is missing");
+            throw damaged("expected the key " + key + ", but it is missing");
         }
         return value;
     }

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.directory;
 
+import io.splashdam.broker.log.segment.SegmentList;
 import io.splashdam.broker.backup.BackupFile;
 import io.splashdam.broker.log.LeaderEpochs;
 import io.splashdam.broker.log.PartitionLog;
@@ -43,6 +44,8 @@ public final class DirectorySnapshot implements AutoCloseable {
             LogFiles.TXN_INDEX,
             LogFiles.INDEX,
             LogFiles.TIME_INDEX,
+            LogFiles.DIGESTS,
+            SegmentList.FILE,
             LeaderEpochs.FILE,
             PartitionMetadata.FILE);
 
@@ -125,7 +128,8 @@ public final class DirectorySnapshot implements AutoCloseable {
     /** The indexes of the last segment may point behind the sampled end. A start rebuilds them. */
     private static boolean isIndexBeyond(String name, long endBase) {
         return LogFiles.offsetOf(name, LogFiles.INDEX) >= endBase
-                || LogFiles.offsetOf(name, LogFiles.TIME_INDEX) >= endBase;
+                || LogFiles.offsetOf(name, LogFiles.TIME_INDEX) >= endBase
+                || LogFiles.offsetOf(name, LogFiles.DIGESTS) >= endBase;
     }
 
     /** Links a file that may be deleted at any time, because a start can do without it. */

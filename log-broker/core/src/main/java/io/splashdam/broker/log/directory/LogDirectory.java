@@ -1,5 +1,7 @@
 package io.splashdam.broker.log.directory;
 
+import java.util.List;
+import io.splashdam.broker.log.recovery.LastRun;
 import io.splashdam.broker.log.LeaderEpochs;
 import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.LogDirectoryConfig;
@@ -52,7 +54,8 @@ import org.slf4j.LoggerFactory;
  *   DIR/lock
  *   DIR/checkpoint
  *   DIR/journal/00.journal …
- *   DIR/logs/topic-partition/00000000000000000000.{log,index,timeindex,snapshot}
+ *   DIR/logs/topic-partition/00000000000000000000.{log,index,timeindex,digests,snapshot}
+ *                            segment-list
  *                            leader-epoch-checkpoint
  *                            partition.metadata
  * </pre>
@@ -70,6 +73,7 @@ public final class LogDirectory implements AutoCloseable {
     private final DurabilitySteps durabilitySteps;
     private final AutoCloseable lock;
     private final DirectoryIdentity identity;
+    private final LogDirectoryConfig config;
     private final InstantSource clock;
     private final DirectoryFailure failure = new DirectoryFailure();
     private final Map<CheckpointEntry.Key, PartitionLog> logs = new ConcurrentHashMap<>();
@@ -79,6 +83,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Checkpointer checkpointer;
     private final LogServices services;
     private final LogCleaner cleaner;
+    private @Nullable LastRun lastRun;
     private boolean isRecovered;
     private boolean isClosed;
     private boolean isClosedCleanly;
@@ -95,6 +100,7 @@ public final class LogDirectory implements AutoCloseable {
         this.disk = disk;
         this.lock = lock;
         this.identity = identity;
+        this.config = config;
         this.clock = clock;
         this.journal = new Journal(disk, config, identity.journalId(), failure);
         OpenFiles files = new OpenFiles(disk, config.maxOpenFiles());
@@ -170,21 +176,37 @@ public final class LogDirectory implements AutoCloseable {
         return disk;
     }
 
+    /** Returns what the previous process has left. Must be called before {@link #recover}, which changes that. */
+    public LastRun lastRun() throws IOException {
+        if (lastRun == null) {
+            lastRun = new LastRun(disk, config, identity.journalId());
+        }
+        return lastRun;
+    }
+
     /**
      * Opens all logs and restores every acknowledged record: replays the journal, truncates torn batches, rebuilds
      * indexes, and writes a checkpoint. Called once, before anything else.
      *
      * @param expected the partitions that this node hosts; a partition without a directory gets an empty log
      * @param isDeleted whether a topic id belongs to a deleted topic
-     * @throws CorruptLogException if durable data is damaged; the message contains the file and position
+     * @throws CorruptLogException if a single node cannot continue a log; the message contains the file and position
      */
     public RecoveryReport recover(Map<TopicIdPartition, LogConfig> expected, Predicate<UUID> isDeleted)
             throws IOException {
         if (isRecovered) {
             throw new IllegalStateException("Expected one recovery of " + disk + ", but it has been recovered");
         }
-        Recovery recovery = new Recovery(services, durabilitySteps, identity.journalId(), clock.millis(), isDeleted);
+        Recovery recovery = new Recovery(services, durabilitySteps, lastRun(), clock.millis(), isDeleted);
         RecoveryReport report = recovery.run(expected);
+        String doubt = lastRun().doubt();
+        lastRun = null;
+        if (doubt != null && !expected.isEmpty()) {
+            log.warn(
+                    "The last records before the restart may be lost: {}. They were not acknowledged if a crash has"
+                            + " interrupted their write; otherwise check the disk.",
+                    doubt);
+        }
         for (PartitionLog recovered : recovery.logs()) {
             logs.put(CheckpointEntry.Key.of(recovered.id()), recovered);
         }
@@ -212,7 +234,7 @@ public final class LogDirectory implements AutoCloseable {
         Segment first =
                 Segment.empty(services.files(), services.directoryOf(id), 0, clock.millis(), services.jitterMs(config));
         PartitionLog created = new PartitionLog(
-                id, config, services, new Segment[] {first}, new LogEnd(0, first, 0), 0, LeaderEpochs.NONE, 0);
+                id, config, services, new Segment[] {first}, LogEnd.atStartOf(first), 0, LeaderEpochs.NONE, 0, List.of());
         checkpointer.created(created);
         logs.put(key, created);
         return created;

@@ -11,12 +11,19 @@ public final class CorruptLogException extends IOException {
 
     private final String file;
     private final long position;
+    private final long offset;
 
     /** Creates an exception for the damage at a byte position of a file. */
     public CorruptLogException(String file, long position, String what) {
+        this(file, position, 0, what);
+    }
+
+    /** Creates an exception for damage in a log that affects no record below {@code offset}. */
+    public CorruptLogException(String file, long position, long offset, String what) {
         super("Damage in " + file + " at position " + position + ": " + what);
         this.file = file;
         this.position = position;
+        this.offset = offset;
     }
 
     /** Returns the path of the file within the data directory. */
@@ -27,5 +34,10 @@ public final class CorruptLogException extends IOException {
     /** Returns the position of the damage in the file. */
     public long position() {
         return position;
+    }
+
+    /** Returns the offset from which records may be affected. */
+    public long offset() {
+        return offset;
     }
 }

@@ -14,6 +14,7 @@ public final class LogFiles {
     public static final String INDEX = ".index";
     public static final String TIME_INDEX = ".timeindex";
     public static final String TXN_INDEX = ".txnindex";
+    public static final String DIGESTS = ".digests";
     public static final String SNAPSHOT = ".snapshot";
     public static final String DELETED = ".deleted";
     public static final String CLEANED = ".cleaned";

@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
  * batch, which has been verified or computed before, so the records need not be read again. Used by one thread at a
  * time.
  */
-public final class BatchDigest {
+final class BatchDigest {
     private final CRC32C crc = new CRC32C();
     private final BatchView batch = new BatchView();
 
@@ -31,7 +31,7 @@ public final class BatchDigest {
     }
 
     /** Adds batches that were read from the disk. Returns false if they are not whole or a checksum does not match. */
-    public boolean addIfValid(ByteBuffer batches) {
+    boolean addIfValid(ByteBuffer batches) {
         for (int at = batches.position(); at < batches.limit(); at += batch.sizeBytes()) {
             batch.wrap(batches, at);
             if (!batch.hasHeader() || !batch.isValid()) {
@@ -43,7 +43,7 @@ public final class BatchDigest {
     }
 
     /** Returns the digest of the batches that have been added. */
-    public int value() {
+    int value() {
         return (int) crc.getValue();
     }
 }

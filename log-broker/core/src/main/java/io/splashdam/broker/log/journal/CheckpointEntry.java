@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.journal;
 
+import io.splashdam.broker.log.segment.Digests;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
@@ -15,6 +16,7 @@ import java.util.UUID;
  * @param startOffset the log start offset; segments below it may have been deleted
  * @param segmentBase the base offset of the segment in which the checkpoint ends
  * @param position the position in that segment at which the checkpoint ends
+ * @param digest the digest of the segment at that position
  * @param isOs whether the log had {@code durability=os}, so that later batches are not in the journal
  */
 public record CheckpointEntry(
@@ -25,8 +27,9 @@ public record CheckpointEntry(
         long startOffset,
         long segmentBase,
         int position,
+        int digest,
         boolean isOs) {
-    static final int BYTES = 16 + 4 + 8 + 8 + 8 + 8 + 4 + 1;
+    static final int BYTES = 16 + 4 + 8 + 8 + 8 + 8 + 4 + 4 + 1;
 
     /** Identifies a log in the checkpoint by its topic id and partition. */
     public record Key(UUID topicId, int partition) {
@@ -34,6 +37,11 @@ public record CheckpointEntry(
         public static Key of(TopicIdPartition id) {
             return new Key(id.topicId(), id.partition());
         }
+    }
+
+    /** Returns an entry that covers nothing of a log. */
+    public static CheckpointEntry ofEmpty(TopicIdPartition id) {
+        return new CheckpointEntry(id.topicId(), id.partition(), 0, 0, 0, 0, 0, Digests.NONE, false);
     }
 
     /** Returns an entry that covers a log up to {@code end}. */
@@ -51,6 +59,7 @@ public record CheckpointEntry(
                 Math.min(startOffset, end.offset()),
                 end.segment().baseOffset(),
                 end.position(),
+                end.digest(),
                 log.config().durability() == Durability.OS);
     }
 
@@ -68,10 +77,11 @@ public record CheckpointEntry(
                 .putLong(startOffset)
                 .putLong(segmentBase)
                 .putInt(position)
+                .putInt(digest)
                 .put((byte) (isOs ? 1 : 0));
     }
 
-    static CheckpointEntry decode(ByteBuffer from) {
+    static CheckpointEntry decode(ByteBuffer from, boolean hasDigest) {
         return new CheckpointEntry(
                 new UUID(from.getLong(), from.getLong()),
                 from.getInt(),
@@ -80,6 +90,7 @@ public record CheckpointEntry(
                 from.getLong(),
                 from.getLong(),
                 from.getInt(),
+                hasDigest ? from.getInt() : Digests.NONE,
                 from.get() != 0);
     }
 }

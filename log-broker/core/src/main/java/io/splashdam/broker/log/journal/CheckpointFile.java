@@ -31,7 +31,7 @@ public record CheckpointFile(boolean isClean, long generation, long covered, Col
     /** The ASCII characters "SDCP". */
     private static final int MAGIC = 0x53444350;
 
-    private static final short VERSION = 1;
+    private static final short VERSION = 2;
     private static final int HEADER_BYTES = 4 + 2 + 1 + 8 + 8 + 4;
 
     /** Writes the file. Returns when the file and its name are on the disk. */
@@ -61,15 +61,23 @@ public record CheckpointFile(boolean isClean, long generation, long covered, Col
         return (int) crc.getValue();
     }
 
-    /** Reads the file. Returns an empty checkpoint if it does not exist. */
+    /** Reads the file. Returns an empty checkpoint if the data directory is new. */
     public static CheckpointFile read(Disk disk) throws IOException {
         disk.delete(PATH + LogFiles.TEMPORARY);
         ByteBuffer bytes = LogFiles.read(disk, PATH);
         if (!bytes.hasRemaining()) {
+            // The journal is created after the first checkpoint.
+            if (disk.exists(PATH) || !disk.list(JournalFiles.DIRECTORY).isEmpty()) {
+                throw damaged("the file is missing or empty");
+            }
             return new CheckpointFile(false, 0, 0, List.of());
         }
         if (bytes.remaining() < HEADER_BYTES + 4 || bytes.getInt() != MAGIC) {
-            throw new CorruptLogException(PATH, 0, "this is not a checkpoint file");
+            throw damaged("this is not a checkpoint file");
+        }
+        int end = bytes.limit() - 4;
+        if (bytes.getInt(end) != crc(bytes.array(), end)) {
+            throw damaged("the checksum does not match");
         }
         short version = bytes.getShort();
         if (version > VERSION) {
@@ -77,18 +85,18 @@ public record CheckpointFile(boolean isClean, long generation, long covered, Col
                     PATH + " has format " + version + ", and this version of Splashdam reads up to " + VERSION
                             + ": use the newer version that wrote it");
         }
-        int end = bytes.limit() - 4;
-        if (bytes.getInt(end) != crc(bytes.array(), end)) {
-            throw new CorruptLogException(PATH, 0, "the checksum does not match");
-        }
         boolean isClean = bytes.get() != 0;
         long generation = bytes.getLong();
         long covered = bytes.getLong();
         int count = bytes.getInt();
         List<CheckpointEntry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            entries.add(CheckpointEntry.decode(bytes));
+            entries.add(CheckpointEntry.decode(bytes, version > 1));
         }
         return new CheckpointFile(isClean, generation, covered, entries);
+    }
+
+    private static CorruptLogException damaged(String what) {
+        return new CorruptLogException(PATH, 0, what + ". Restore the data directory from a backup");
     }
 }

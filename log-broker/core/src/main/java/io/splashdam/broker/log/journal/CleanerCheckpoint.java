@@ -1,24 +1,21 @@
 package io.splashdam.broker.log.journal;
 
-import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores up to which offset each log has been cleaned, in the format of Kafka's {@code cleaner-offset-checkpoint}: a
- * line with the version 0, a line with the number of entries, and a line "topic partition offset" for each entry.
+ * line with the version 0, a line with the number of entries, and a line "topic partition offset" for each entry. A
+ * line with a checksum follows.
  *
  * <p>An offset that is too low only causes some records to be cleaned again. An offset that is too high could remove a
  * tombstone before the record that it deletes. The file is therefore updated before a log is truncated below its
@@ -30,7 +27,6 @@ import org.slf4j.LoggerFactory;
 public final class CleanerCheckpoint {
     public static final String NAME = "cleaner-offset-checkpoint";
 
-    private static final Logger log = LoggerFactory.getLogger(CleanerCheckpoint.class);
     private static final String PATH = LogFiles.LOGS + '/' + NAME;
     private static final String VERSION = "0";
 
@@ -96,7 +92,7 @@ public final class CleanerCheckpoint {
                 new StringBuilder(VERSION).append('\n').append(offsets.size()).append('\n');
         offsets.forEach(
                 (key, offset) -> text.append(key).append(' ').append(offset).append('\n'));
-        LogFiles.replace(disk, PATH, ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)));
+        LogFiles.replace(disk, PATH, CheckedText.encode(text.toString()));
         disk.forceDirectory(LogFiles.LOGS);
         onDisk.clear();
         onDisk.putAll(offsets);
@@ -104,23 +100,12 @@ public final class CleanerCheckpoint {
 
     /** Reads the file. Returns an empty map if it does not exist or is damaged. */
     private Map<String, Long> read() throws IOException {
-        ByteBuffer bytes = LogFiles.read(disk, PATH);
-        if (!bytes.hasRemaining()) {
-            return Map.of();
-        }
-        String[] lines = StandardCharsets.UTF_8.decode(bytes).toString().split("\n", -1);
-        try {
-            Map<String, Long> offsets = new HashMap<>();
-            int count = lines[0].equals(VERSION) ? Integer.parseInt(lines[1]) : lines.length;
-            for (int i = 2; i < 2 + count; i++) {
-                int space = lines[i].lastIndexOf(' ');
-                offsets.put(lines[i].substring(0, space), Long.parseLong(lines[i].substring(space + 1)));
-            }
-            return offsets;
-        } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            log.warn("Ignoring the damaged file {}: compacted logs are cleaned again. {}", PATH, FailureText.of(e));
-            return Map.of();
-        }
+        Map<String, Long> offsets = new HashMap<>();
+        CheckedText.readDerived(disk, PATH).lines().skip(2).forEach(line -> {
+            int space = line.lastIndexOf(' ');
+            offsets.put(line.substring(0, space), Long.parseLong(line.substring(space + 1)));
+        });
+        return offsets;
     }
 
     private static String key(TopicIdPartition id) {

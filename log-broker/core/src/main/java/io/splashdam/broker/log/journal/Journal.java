@@ -72,13 +72,16 @@ public final class Journal implements AutoCloseable {
     /** Creates the journal of a data directory. */
     public Journal(Disk disk, LogDirectoryConfig config, long journalId, DirectoryFailure failure) {
         this.disk = disk;
-        this.files = new JournalFiles(
-                disk, config.journalFiles(), config.journalFileBytes() / ALIGNMENT_BYTES * ALIGNMENT_BYTES);
+        this.files = new JournalFiles(disk, config.journalFiles(), fileBytes(config));
         this.plan = new JournalPlan(config.journalReferenceBytes(), files.fileBytes());
         this.forceExecutor = new ForceExecutor(config.forceThreads());
         this.failure = failure;
         this.origin = new JournalEntry.Origin(journalId, 0);
         this.lastSequenceIn = new long[config.journalFiles()];
+    }
+
+    static int fileBytes(LogDirectoryConfig config) {
+        return config.journalFileBytes() / ALIGNMENT_BYTES * ALIGNMENT_BYTES;
     }
 
     /**

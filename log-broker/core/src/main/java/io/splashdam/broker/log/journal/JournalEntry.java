@@ -37,7 +37,10 @@ public record JournalEntry(long sequence, long forced, int bytes, List<Part> par
     static final int LENGTH_AT = 4;
     static final int CRC_AT = 8;
     static final int COVERED_AT = 12;
+    static final int JOURNAL_ID_AT = 20;
+    static final int GENERATION_AT = 28;
     static final int SEQUENCE_AT = 36;
+    static final int FORCED_AT = 44;
     private static final int PARTS_AT = 52;
     static final int HEADER_BYTES = 56;
     static final int PART_BYTES = 16 + 4 + 4 + 8 + 4 + 8 + 8 + 4 + 4;
@@ -63,6 +66,12 @@ public record JournalEntry(long sequence, long forced, int bytes, List<Part> par
         /** Returns whether the entry contains the batches instead of a reference to them. */
         public boolean isInline() {
             return inlineAt >= 0;
+        }
+
+        /** Returns whether these are the batches of the part, undamaged. */
+        public boolean matches(ByteBuffer batches) {
+            BatchDigest found = new BatchDigest();
+            return batches.remaining() == bytes && found.addIfValid(batches) && found.value() == digest;
         }
 
         /** Returns the key of the log to which the batches belong. */
@@ -105,13 +114,14 @@ public record JournalEntry(long sequence, long forced, int bytes, List<Part> par
                 .putInt(digest);
     }
 
-    /** Returns the batches of an inline part. */
-    public ByteBuffer bytesOf(Part part) {
-        return content.duplicate().position(part.inlineAt()).limit(part.inlineAt() + part.bytes());
+    /** Returns the batches of a part, or null if they are not inline, or torn or damaged. */
+    public @Nullable ByteBuffer intactBytesOf(Part part) {
+        ByteBuffer batches = part.isInline() ? content.slice(part.inlineAt(), part.bytes()) : null;
+        return batches != null && part.matches(batches) ? batches : null;
     }
 
     /** Returns whether an entry may begin at {@code at}. If so, its checksum must still be verified. */
-    static boolean isPlausible(ByteBuffer journal, int at) {
+    private static boolean isPlausible(ByteBuffer journal, int at) {
         if (journal.limit() - at < HEADER_BYTES || journal.getInt(at) != MAGIC) {
             return false;
         }
@@ -119,23 +129,16 @@ public record JournalEntry(long sequence, long forced, int bytes, List<Part> par
         return bytes >= HEADER_BYTES && bytes <= journal.limit() - at;
     }
 
-    static long sequenceAt(ByteBuffer journal, int at) {
-        return journal.getLong(at + SEQUENCE_AT);
-    }
-
     /**
-     * Decodes the entry at {@code at}. Returns null if it is damaged or was written by another origin or at another
-     * place.
+     * Decodes the entry at {@code at}. Returns null if its header is damaged, or if it was written by another origin or
+     * at another place.
      */
     static @Nullable JournalEntry decode(ByteBuffer journal, int at, EntryPosition place, Origin origin) {
-        if (!isPlausible(journal, at)) {
+        if (!isHeaderValid(journal, at)) {
             return null;
         }
         int bytes = journal.getInt(at + LENGTH_AT);
-        ByteBuffer content = journal.duplicate().position(at).limit(at + bytes).slice();
-        if (!isHeaderValid(content)) {
-            return null;
-        }
+        ByteBuffer content = journal.slice(at, bytes);
         content.position(COVERED_AT);
         if (!new EntryPosition(content.getInt(), content.getInt()).equals(place)
                 || !new Origin(content.getLong(), content.getLong()).equals(origin)) {
@@ -144,33 +147,23 @@ public record JournalEntry(long sequence, long forced, int bytes, List<Part> par
         long sequence = content.getLong();
         long forced = content.getLong();
         int count = content.getInt();
-        var entry = new JournalEntry(sequence, forced, bytes, decodeParts(content, count), content);
-        return entry.isInlineValid() ? entry : null;
+        List<Part> parts = decodeParts(content, count);
+        long inlineBytes = parts.stream().filter(Part::isInline).mapToLong(Part::bytes).sum();
+        return content.position() + inlineBytes == bytes ? new JournalEntry(sequence, forced, bytes, parts, content) : null;
     }
 
-    /** Returns whether the checksum of the header and the parts is correct. */
-    private static boolean isHeaderValid(ByteBuffer content) {
-        long end = HEADER_BYTES + (long) content.getInt(PARTS_AT) * PART_BYTES;
-        if (end < HEADER_BYTES || end > content.limit()) {
+    /** Returns whether an entry begins at {@code at}, and the checksum of its header and parts is correct. */
+    static boolean isHeaderValid(ByteBuffer journal, int at) {
+        if (!isPlausible(journal, at)) {
+            return false;
+        }
+        long end = HEADER_BYTES + (long) journal.getInt(at + PARTS_AT) * PART_BYTES;
+        if (end < HEADER_BYTES || end > journal.getInt(at + LENGTH_AT)) {
             return false;
         }
         CRC32C crc = new CRC32C();
-        crc.update(content.duplicate().limit((int) end).position(COVERED_AT));
-        return (int) crc.getValue() == content.getInt(CRC_AT);
-    }
-
-    private boolean isInlineValid() {
-        BatchDigest digest = new BatchDigest();
-        int end = HEADER_BYTES + parts.size() * PART_BYTES;
-        for (Part part : parts) {
-            if (part.isInline()) {
-                end += part.bytes();
-                if (end > bytes || !digest.reset().addIfValid(bytesOf(part)) || digest.value() != part.digest()) {
-                    return false;
-                }
-            }
-        }
-        return end == bytes;
+        crc.update(journal.slice(at + COVERED_AT, (int) end - COVERED_AT));
+        return (int) crc.getValue() == journal.getInt(at + CRC_AT);
     }
 
     private static List<Part> decodeParts(ByteBuffer content, int count) {

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.journal;
 
+import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
@@ -9,24 +10,43 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the journal entries that recovery needs, and distinguishes a torn last entry from damage.
+ * Finds the journal entries that recovery needs, and the signs of entries that are lost.
  *
- * <p>The scan checks each position where an entry may begin, so it also finds entries after an invalid one. If a valid
- * later entry states that the invalid one had been forced, a crash cannot have torn it, so the file is damaged.
+ * <p>The scan checks each position where an entry may begin, so it also finds entries after an invalid one. An entry is
+ * only written after the previous one has been forced, so a crash cannot have torn that one: the file is damaged. An
+ * invalid last entry may be either torn or damaged.
  */
 public final class JournalScan {
     private final Disk disk;
     private final JournalEntry.Origin origin;
     private final long covered;
     private final TreeMap<Long, ScannedEntry> validEntries = new TreeMap<>();
+    private final List<Remnant> remnants = new ArrayList<>();
+    private long newestSequence;
+    private int newestFile = -1;
 
-    /**
-     * Holds the place and size of a valid entry, and the sequence number that was known to be forced when it was
-     * written.
-     */
-    public record ScannedEntry(JournalEntry.EntryPosition place, int bytes, long forced) {}
+    /** Holds the place and size of an entry whose header is valid. */
+    public record ScannedEntry(long sequence, JournalEntry.EntryPosition place, int bytes) {}
+
+    /** Holds the fields of what looks like an entry, but is not valid. */
+    private record Remnant(
+            JournalEntry.EntryPosition place, boolean hasMagic, long journalId, long generation, long sequence, long forced) {
+        boolean resembles(JournalEntry.Origin origin, long expected) {
+            return Stream.of(
+                                    hasMagic,
+                                    journalId == origin.journalId(),
+                                    generation == origin.generation(),
+                                    sequence == expected,
+                                    forced == expected - 1)
+                            .filter(isEqual -> !isEqual)
+                            .count()
+                    <= 1;
+        }
+    }
 
     private JournalScan(Disk disk, JournalEntry.Origin origin, long covered) {
         this.disk = disk;
@@ -34,62 +54,86 @@ public final class JournalScan {
         this.covered = covered;
     }
 
-    /**
-     * Returns the valid entries after {@code covered} in order, up to the first one that is missing or invalid.
-     *
-     * @throws CorruptLogException if that one had been durable
-     */
-    public static List<ScannedEntry> read(Disk disk, JournalEntry.Origin origin, long covered) throws IOException {
+    /** Scans the journal for the entries after {@code covered}. */
+    public static JournalScan read(Disk disk, JournalEntry.Origin origin, long covered) throws IOException {
         JournalScan scan = new JournalScan(disk, origin, covered);
         for (String name : disk.list(JournalFiles.DIRECTORY)) {
             scan.scan(name);
         }
-        return scan.run();
+        return scan;
+    }
+
+    /** Returns the id of the journal according to its first entry, or {@code otherwise} if it has none. */
+    public static long findJournalId(Disk disk, long otherwise) throws IOException {
+        ByteBuffer bytes = LogFiles.read(disk, JournalFiles.path(0));
+        return JournalEntry.isHeaderValid(bytes, 0) ? bytes.getLong(JournalEntry.JOURNAL_ID_AT) : otherwise;
     }
 
     private void scan(String name) throws IOException {
         int index = Integer.parseInt(name.substring(0, name.indexOf('.')));
         ByteBuffer bytes = LogFiles.read(disk, JournalFiles.DIRECTORY + '/' + name);
-        int at = 0;
-        while (at + JournalEntry.HEADER_BYTES <= bytes.limit()) {
-            int step = Journal.ALIGNMENT_BYTES;
-            if (JournalEntry.isPlausible(bytes, at) && JournalEntry.sequenceAt(bytes, at) > covered) {
-                JournalEntry.EntryPosition place = new JournalEntry.EntryPosition(index, at);
-                JournalEntry entry = JournalEntry.decode(bytes, at, place, origin);
-                if (entry != null) {
-                    validEntries.put(entry.sequence(), new ScannedEntry(place, entry.bytes(), entry.forced()));
-                    step = (entry.bytes() + step - 1) / step * step;
-                }
+        int step = Journal.ALIGNMENT_BYTES;
+        for (int at = 0; at + JournalEntry.HEADER_BYTES <= bytes.limit(); at += step) {
+            if (bytes.getInt(at) == JournalEntry.MAGIC
+                    || bytes.getLong(at + JournalEntry.JOURNAL_ID_AT) == origin.journalId()) {
+                at += (examine(bytes, new JournalEntry.EntryPosition(index, at)) - 1) / step * step;
             }
-            at += step;
         }
     }
 
-    private List<ScannedEntry> run() throws CorruptLogException {
-        List<ScannedEntry> run = new ArrayList<>();
-        long sequence = covered + 1;
-        for (ScannedEntry found = validEntries.get(sequence); found != null; found = validEntries.get(++sequence)) {
-            run.add(found);
-        }
-        for (ScannedEntry later : validEntries.tailMap(sequence).values()) {
-            if (later.forced() >= sequence) {
-                ScannedEntry last = run.isEmpty()
-                        ? new ScannedEntry(new JournalEntry.EntryPosition(0, 0), 0, 0)
-                        : run.get(run.size() - 1);
-                throw new CorruptLogException(
-                        JournalFiles.path(last.place().file()),
-                        last.place().position() + (long) last.bytes(),
-                        "expected entry " + sequence
-                                + " after this position, which had been forced to the disk, but it is missing or "
-                                + "damaged. Restore the data directory, or give up what was written after the last "
-                                + "checkpoint");
+    /** Returns the number of bytes that cannot contain a further entry. */
+    private int examine(ByteBuffer bytes, JournalEntry.EntryPosition place) {
+        int at = place.position();
+        JournalEntry entry = JournalEntry.decode(bytes, at, place, origin);
+        if (entry == null) {
+            long generation = bytes.getLong(at + JournalEntry.GENERATION_AT);
+            if (generation == origin.generation() || !JournalEntry.isHeaderValid(bytes, at)) {
+                remnants.add(new Remnant(
+                        place,
+                        bytes.getInt(at) == JournalEntry.MAGIC,
+                        bytes.getLong(at + JournalEntry.JOURNAL_ID_AT),
+                        generation,
+                        bytes.getLong(at + JournalEntry.SEQUENCE_AT),
+                        bytes.getLong(at + JournalEntry.FORCED_AT)));
             }
+            return JournalEntry.HEADER_BYTES;
         }
-        return run;
+        if (entry.sequence() > newestSequence) {
+            newestSequence = entry.sequence();
+            newestFile = place.file();
+        }
+        if (entry.sequence() <= covered) {
+            return JournalEntry.HEADER_BYTES;
+        }
+        validEntries.put(entry.sequence(), new ScannedEntry(entry.sequence(), place, entry.bytes()));
+        return entry.bytes();
     }
 
-    /** Reads an entry that the scan has found to be valid. */
-    public static JournalEntry load(Disk disk, JournalEntry.Origin origin, ScannedEntry found) throws IOException {
+    /** Returns the entries whose headers are valid, in order. A gap between their sequence numbers is damage. */
+    public List<ScannedEntry> entries() {
+        return List.copyOf(validEntries.values());
+    }
+
+    /** Returns why an entry may have followed the last valid one, or null if nothing indicates that. */
+    public @Nullable String findLostEnd(LogDirectoryConfig config) throws IOException {
+        long expected = Math.max(covered, newestSequence) + 1;
+        for (Remnant each : remnants) {
+            if (each.resembles(origin, expected)) {
+                return "entry " + expected + " at position " + each.place().position() + " of "
+                        + JournalFiles.path(each.place().file()) + " is torn or damaged";
+            }
+        }
+        // A file has its full size before it is used, and the next one is prepared when it has its first entry.
+        for (int index : List.of(Math.max(0, newestFile), (newestFile + 1) % config.journalFiles())) {
+            if (disk.size(JournalFiles.path(index)) < Journal.fileBytes(config)) {
+                return JournalFiles.path(index) + " is missing or incomplete";
+            }
+        }
+        return null;
+    }
+
+    /** Reads an entry that the scan has found. */
+    public JournalEntry load(ScannedEntry found) throws IOException {
         String path = JournalFiles.path(found.place().file());
         try (DiskFile file = disk.open(path)) {
             ByteBuffer bytes = ByteBuffer.allocate(found.bytes());

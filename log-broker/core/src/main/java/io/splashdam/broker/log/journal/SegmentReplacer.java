@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.journal;
 
+import io.splashdam.broker.log.segment.SegmentList;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.segment.Segment;
@@ -33,7 +34,7 @@ final class SegmentReplacer {
         for (Segment segment : old) {
             baseOffsets.add(segment.baseOffset());
         }
-        SegmentSwap swap = new SegmentSwap(cleanedLog.directory(), baseOffsets, cleaned.sizeBytes());
+        SegmentSwap swap = new SegmentSwap(cleanedLog.directory(), baseOffsets, SegmentList.Entry.of(cleaned));
         try {
             swap.decide(disk);
         } catch (IOException e) {

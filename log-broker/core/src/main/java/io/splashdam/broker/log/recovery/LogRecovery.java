@@ -1,7 +1,12 @@
 package io.splashdam.broker.log.recovery;
 
+import java.nio.file.FileSystemException;
 import java.util.Map;
 import io.splashdam.broker.log.LogDamage;
+import io.splashdam.broker.log.segment.Digests;
+import io.splashdam.broker.log.segment.SegmentList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LeaderEpochs;
 import io.splashdam.broker.log.LogConfig;
@@ -12,14 +17,12 @@ import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
-import io.splashdam.broker.log.journal.BatchDigest;
 import io.splashdam.broker.log.journal.CheckpointEntry;
 import io.splashdam.broker.log.journal.DurabilitySteps;
 import io.splashdam.broker.log.journal.JournalEntry;
 import io.splashdam.broker.log.segment.BatchScanner;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.Segment;
-import io.splashdam.broker.log.segment.SegmentSwap;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import java.io.IOException;
@@ -33,15 +36,16 @@ import org.jspecify.annotations.Nullable;
  * Restores one log to the state that the checkpoint and the journal describe. Used once, by one thread.
  *
  * <pre>
- *  1. open      finds the segments
- *  2. rewrite or accept, for each part of a journal entry
- *               continues the log with batches from the entry or the segment
+ *  1. create    finds the segments
+ *  2. rewrite, accept or skip, for each part of a journal entry
+ *               continues the log with batches from the entry or the segment, or after lost ones
  *  3. finish    removes unacknowledged batches, forces the log and opens it
  * </pre>
  *
  * <p>If the process crashes before the next checkpoint, the next start does the same again.
  */
 final class LogRecovery {
+    private static final Logger logger = LoggerFactory.getLogger(LogRecovery.class);
     private static final int REWRITE_BYTES = 1 << 20;
 
     private final TopicIdPartition id;
@@ -50,8 +54,12 @@ final class LogRecovery {
     private final DurabilitySteps durabilitySteps;
     private final Disk disk;
     private final String directory;
-    private final @Nullable CheckpointEntry checkpoint;
+    private final CheckpointEntry checkpoint;
+    private final FoundDamage damage;
+    private final StoredSegments stored;
+    private final EpochRecovery epochRecovery;
     private final boolean isClean;
+    private final boolean isCacheIntact;
     private final long nowMs;
     private final NavigableMap<Long, Segment> segments = new TreeMap<>();
     private final long startOffset;
@@ -60,6 +68,8 @@ final class LogRecovery {
     private long endOffset;
     private long segmentBase;
     private int position;
+    private int digest;
+    private int lastEpoch;
     private long rewrittenBytes;
     private long truncatedBytes;
 
@@ -68,46 +78,49 @@ final class LogRecovery {
             LogConfig config,
             LogServices services,
             DurabilitySteps durabilitySteps,
-            @Nullable CheckpointEntry checkpoint,
-            boolean isClean,
-            long nowMs) {
+            LastRun lastRun,
+            long nowMs)
+            throws IOException {
         this.id = id;
         this.config = config;
         this.services = services;
         this.durabilitySteps = durabilitySteps;
         this.disk = services.disk();
         this.directory = services.directoryOf(id);
-        this.checkpoint = checkpoint;
-        this.isClean = isClean;
+        this.isClean = lastRun.checkpoint.isClean();
+        this.isCacheIntact = lastRun.isCacheIntact;
         this.nowMs = nowMs;
-        this.startOffset = checkpoint == null ? 0 : checkpoint.startOffset();
-        this.endOffset = checkpoint == null ? 0 : checkpoint.offset();
-        this.segmentBase = checkpoint == null ? 0 : checkpoint.segmentBase();
-        this.position = checkpoint == null ? 0 : checkpoint.position();
-    }
-
-    /** Finds the segments and checks that everything the checkpoint covers is there. */
-    LogRecovery open() throws IOException {
-        SegmentSwap.recover(disk, directory);
-        for (String name : disk.list(directory)) {
-            long baseOffset = LogFiles.offsetOf(name, LogFiles.LOG);
-            if (baseOffset >= 0) {
-                segments.put(baseOffset, existing(baseOffset));
-            } else if (name.endsWith(LogFiles.DELETED) || name.endsWith(LogFiles.TEMPORARY)) {
-                disk.delete(directory + '/' + name);
-            }
+        LogDamage noted = new LogDamage(disk, directory);
+        damage = new FoundDamage(services.isReplicated() ? noted : null);
+        stored = new StoredSegments(disk, directory, damage);
+        CheckpointEntry known = lastRun.checkpointOf(CheckpointEntry.Key.of(id));
+        if (lastRun.checkpointDamage != null) {
+            damage.addFatal(lastRun.checkpointDamage);
+            known = stored.guessCheckpoint(CheckpointEntry.Key.of(id));
         }
-        finishSettingAside();
-        deleteStrayTransactionIndexes();
+        checkpoint = known == null ? CheckpointEntry.ofEmpty(id) : known;
+        epochRecovery = new EpochRecovery(services, directory, checkpoint);
+        startOffset = checkpoint.startOffset();
+        endOffset = checkpoint.offset();
+        segmentBase = checkpoint.segmentBase();
+        position = checkpoint.position();
+        lastEpoch = epochRecovery.atCheckpoint();
+        stored.describe(checkpoint).forEach((baseOffset, entry) -> segments.put(baseOffset, existing(entry)));
+        finishSettingAside(noted);
         deleteBelowStart();
-        requireCheckpointed();
-        return this;
+        Segment last = segments.get(segmentBase);
+        if (last != null && position > 0) {
+            digest = last.digest();
+        } else if (last == null && endOffset == startOffset) {
+            // The checkpoint covers no records that are still needed.
+            segmentBase = endOffset;
+            position = 0;
+        }
     }
 
     /** Completes a repair that was interrupted after its checkpoint. The segments would otherwise be deleted. */
-    private void finishSettingAside() throws IOException {
-        LogDamage damage = new LogDamage(disk, directory);
-        if (damage.cutOffset() == endOffset && position == 0) {
+    private void finishSettingAside(LogDamage noted) throws IOException {
+        if (noted.cutOffset() == endOffset && position == 0) {
             Map<Long, Segment> removed = segments.tailMap(endOffset == startOffset ? 0 : endOffset);
             for (Segment each : removed.values()) {
                 each.setAside();
@@ -115,32 +128,12 @@ final class LogRecovery {
             removed.clear();
             new ProducerSnapshots(disk, directory).deleteAfter(segments.isEmpty() ? -1 : endOffset);
             disk.forceDirectory(directory);
-            damage.finishCut(segments.isEmpty());
+            noted.finishCut(segments.isEmpty());
         }
     }
 
-    /**
-     * Deletes the transaction indexes of segments that were lost in a power failure. Otherwise a new segment with the
-     * same base offset would use them.
-     */
-    private void deleteStrayTransactionIndexes() throws IOException {
-        for (String name : disk.list(directory)) {
-            long baseOffset = LogFiles.offsetOf(name, LogFiles.TXN_INDEX);
-            if (baseOffset >= 0 && !segments.containsKey(baseOffset)) {
-                disk.delete(directory + '/' + name);
-            }
-        }
-    }
-
-    private Segment existing(long baseOffset) throws IOException {
-        String path = directory + '/' + LogFiles.name(baseOffset) + LogFiles.LOG;
-        long size = disk.size(path);
-        if (size > Integer.MAX_VALUE) {
-            throw new CorruptLogException(path, size, "expected a segment of less than 2 GiB");
-        }
-        boolean isRolled = baseOffset != segmentBase;
-        return Segment.existing(
-                services.files(), directory, baseOffset, (int) size, isRolled, nowMs, services.jitterMs(config));
+    private Segment existing(SegmentList.Entry entry) {
+        return Segment.existing(services.files(), directory, entry, nowMs, services.jitterMs(config));
     }
 
     /** Deletes segments below the log start offset that were not deleted before the shutdown. */
@@ -154,47 +147,20 @@ final class LogRecovery {
         }
     }
 
-    private void requireCheckpointed() throws CorruptLogException {
-        if (endOffset == startOffset && !segments.containsKey(segmentBase)) {
-            // The checkpoint covers no records that are still needed.
-            segmentBase = endOffset;
-            position = 0;
-        }
-        if (checkpoint == null || endOffset == startOffset && position == 0) {
-            return;
-        }
-        Segment last = segments.get(segmentBase);
-        String path = directory + '/' + LogFiles.name(segmentBase) + LogFiles.LOG;
-        if (position > 0 && (last == null || last.sizeBytes() < position)) {
-            throw new CorruptLogException(
-                    path,
-                    last == null ? 0 : last.sizeBytes(),
-                    "expected " + position + " bytes up to offset " + endOffset + ", but they are missing");
-        }
-        if (startOffset < segmentBase && (segments.isEmpty() || segments.firstKey() > startOffset)) {
-            throw new CorruptLogException(
-                    directory, 0, "expected the segment with offset " + startOffset + ", but it is missing");
-        }
-    }
-
-    long endOffset() {
-        return endOffset;
-    }
-
     /** Returns whether the log already contains the batches of a part, so that it can be skipped. */
     boolean isCovered(JournalEntry.Part part, long sequence) {
-        return checkpoint != null && sequence <= checkpoint.sequence() || part.nextOffset() <= endOffset;
+        return sequence <= checkpoint.sequence() || part.nextOffset() <= endOffset;
     }
 
-    /** Returns whether the batches that a part refers to are intact. */
-    boolean isValid(JournalEntry.Part part) throws IOException {
+    /** Returns the batches of a part from their segment, or null if they are missing or damaged there. */
+    @Nullable
+    ByteBuffer readFromSegment(JournalEntry.Part part) throws IOException {
         Segment segment = segments.get(part.segmentBase());
         if (segment == null) {
-            return false;
+            return null;
         }
         ByteBuffer bytes = read(segment, part.position(), part.bytes());
-        BatchDigest digest = new BatchDigest();
-        return bytes.limit() == part.bytes() && digest.addIfValid(bytes) && digest.value() == part.digest();
+        return part.matches(bytes) || !durabilitySteps.checksReferences() ? bytes : null;
     }
 
     private static ByteBuffer read(Segment segment, int position, int count) throws IOException {
@@ -219,14 +185,22 @@ final class LogRecovery {
 
     /** Writes batches at the position where the log ends. */
     private void write(long base, ByteBuffer bytes) throws IOException {
-        Segment segment = segments.get(base);
-        if (segment == null) {
-            segment = existingOrNew(base);
+        Segment segment = existingOrNew(base);
+        segment.file().write(position, new ByteBuffer[] {bytes.duplicate()}, 1);
+        rewrittenBytes += bytes.remaining();
+        advanceOver(bytes);
+    }
+
+    private void advanceOver(ByteBuffer batches) {
+        for (int at = batches.position(); view.wrap(batches, at).isComplete(); at += view.sizeBytes()) {
+            advanceOver(view);
         }
-        int count = bytes.remaining();
-        segment.file().write(position, new ByteBuffer[] {bytes}, 1);
-        rewrittenBytes += count;
-        position += count;
+    }
+
+    private void advanceOver(BatchView batch) {
+        digest = Digests.add(digest, batch);
+        lastEpoch = batch.leaderEpoch();
+        position += batch.sizeBytes();
     }
 
     /**
@@ -268,63 +242,90 @@ final class LogRecovery {
         }
         segmentBase = base;
         position = 0;
+        digest = Digests.NONE;
     }
 
     private Segment existingOrNew(long baseOffset) {
-        Segment created =
-                Segment.existing(services.files(), directory, baseOffset, 0, false, nowMs, services.jitterMs(config));
-        segments.put(baseOffset, created);
-        return created;
+        return segments.computeIfAbsent(
+                baseOffset, base -> existing(new SegmentList.Entry(base, 0, Digests.NONE, Digests.NONE)));
+    }
+
+    /** Continues the log with batches that are only in the segment, and known to have been forced. */
+    void accept(JournalEntry.Part part, ByteBuffer bytes) throws IOException {
+        if (isOs()) {
+            rewrite(part, bytes);
+        } else {
+            moveTo(part);
+            advanceOver(bytes);
+            endOffset = part.nextOffset();
+        }
+    }
+
+    /** Continues the log after batches that were durable, but are lost. The digest lacks them, so reading them fails. */
+    void skip(JournalEntry.Part part, CorruptLogException loss) throws IOException {
+        damage.addFatal(loss);
+        jumpTo(part);
+        position += part.bytes();
+        endOffset = part.nextOffset();
     }
 
     /**
-     * Continues the log with batches that are only in the segment. {@link #isValid} must have returned true for them.
+     * Called if journal entries are lost, in which this log may have had its last batches.
+     *
+     * @param sequence the last lost entry, after which the log has no part in the journal
      */
-    void accept(JournalEntry.Part part, boolean isSureToBeForced) throws IOException {
-        Segment segment = segments.get(part.segmentBase());
-        if (segment == null) {
-            throw new IllegalStateException("Expected the segment with base offset " + part.segmentBase() + " of " + id
-                    + ", but there is none");
-        }
-        if (isSureToBeForced && !isOs()) {
-            moveTo(part);
-            position += part.bytes();
-            endOffset = part.nextOffset();
-        } else {
-            rewrite(part, read(segment, part.position(), part.bytes()));
+    void onLostEntries(long sequence, CorruptLogException loss) throws IOException {
+        if (!isOs() && checkpoint.sequence() < sequence) {
+            damage.addMissing(endOffset, loss);
         }
     }
 
+    private void jumpTo(JournalEntry.Part part) throws IOException {
+        if (part.segmentBase() != segmentBase) {
+            if (part.segmentBase() != endOffset) {
+                // The size of the lost batches is not known. One byte suffices to make reading them fail.
+                existingOrNew(segmentBase);
+                position++;
+            }
+            beginSegment(part.segmentBase());
+        }
+        existingOrNew(segmentBase);
+        position = part.position();
+    }
+
     private void moveTo(JournalEntry.Part part) throws IOException {
+        if (services.isReplicated() && part.baseOffset() > endOffset) {
+            // An entry is lost, but the segment may still have its batches.
+            keepValid(part.baseOffset());
+        }
         boolean isNewSegment = part.segmentBase() != segmentBase;
         int expected = isNewSegment ? 0 : position;
         boolean isMovedUp = isOs() && part.position() > expected;
         if (part.baseOffset() != endOffset
                 || part.position() != expected && !isMovedUp
                 || isNewSegment && part.segmentBase() != endOffset) {
-            throw new CorruptLogException(
+            damage.addFatal(new CorruptLogException(
                     directory + '/' + LogFiles.name(part.segmentBase()) + LogFiles.LOG,
                     part.position(),
+                    Math.min(endOffset, part.baseOffset()),
                     "the journal continues with offset " + part.baseOffset() + ", but the log ends with offset "
-                            + endOffset + " at position " + position + " of segment " + segmentBase);
-        }
-        if (isNewSegment) {
-            truncateSegment(segmentBase, position);
-            segmentBase = part.segmentBase();
-            position = 0;
+                            + endOffset + " at position " + position + " of segment " + segmentBase));
+            jumpTo(part);
+        } else if (isNewSegment) {
+            beginSegment(part.segmentBase());
         }
     }
 
     /** Returns whether batches after the checkpoint may be missing from the journal. */
     private boolean isOs() {
-        return config.durability() == Durability.OS || checkpoint != null && checkpoint.isOs() || !disk.isDurable();
+        return config.durability() == Durability.OS || checkpoint.isOs() || !disk.isDurable();
     }
 
     /**
-     * Removes unacknowledged batches, or keeps all intact ones of a log with {@code durability=os}. Then opens the log.
+     * Removes unacknowledged batches, or keeps those that {@link #continuesLog continue the log}. Then opens the log.
      */
     PartitionLog finish() throws IOException {
-        if (isOs() && !isClean) {
+        if ((isOs() || services.isReplicated()) && !isClean) {
             keepValid(Long.MAX_VALUE);
         }
         truncateSegment(segmentBase, position);
@@ -358,7 +359,11 @@ final class LogRecovery {
                         && scanner.batch().nextOffset() <= limitOffset
                         && scanner.whole().isValid()) {
                     endOffset = scanner.batch().nextOffset();
-                    position = (int) scanner.nextPosition();
+                    advanceOver(scanner.batch());
+                }
+                if (isCacheIntact && isOs() && limitOffset == Long.MAX_VALUE && !scanner.isAtTornEnd(position)) {
+                    damage.addFatal(new CorruptLogException(
+                            segment.toString(), position, checkpoint.offset(), "expected a batch, but there is none"));
                 }
             } finally {
                 segment.file().unpin();
@@ -377,8 +382,14 @@ final class LogRecovery {
     /**
      * A follower copies the gaps of a compacted log, and batches that were bound to a journal entry of another node. A node
      * of a cluster never binds batches to its own entries.
+     *
+     * <p>With {@code durability=fsync} it keeps batches because their entry may be damaged, but only if the fields outside
+     * their checksums are the expected ones.
      */
     private boolean continuesLog(BatchView batch) {
+        if (!isOs()) {
+            return batch.baseOffset() == endOffset && batch.leaderEpoch() == lastEpoch;
+        }
         return services.isReplicated()
                 ? batch.baseOffset() >= endOffset
                 : batch.baseOffset() == endOffset && durabilitySteps.mayKeep(batch);
@@ -402,8 +413,7 @@ final class LogRecovery {
             truncatedBytes += size - keptBytes;
             segment.file().truncate(keptBytes);
         }
-        boolean isAsBefore =
-                checkpoint != null && baseOffset == checkpoint.segmentBase() && keptBytes == checkpoint.position();
+        boolean isAsBefore = baseOffset == checkpoint.segmentBase() && keptBytes == checkpoint.position();
         segments.put(baseOffset, replaced(segment, keptBytes, isAsBefore));
     }
 
@@ -420,18 +430,11 @@ final class LogRecovery {
             // verified when the index is loaded.
             segment.trimIndexFiles(checkpointPosition(segment.baseOffset()));
         }
-        return Segment.existing(
-                services.files(),
-                directory,
-                segment.baseOffset(),
-                sizeBytes,
-                segment.baseOffset() != segmentBase,
-                nowMs,
-                services.jitterMs(config));
+        return existing(new SegmentList.Entry(segment.baseOffset(), sizeBytes, digest, Digests.NONE));
     }
 
     private int checkpointPosition(long baseOffset) {
-        return checkpoint != null && baseOffset == checkpoint.segmentBase() ? checkpoint.position() : 0;
+        return baseOffset == checkpoint.segmentBase() ? checkpoint.position() : 0;
     }
 
     private void restartAt(long offset) throws IOException {
@@ -443,6 +446,7 @@ final class LogRecovery {
         endOffset = offset;
         segmentBase = offset;
         position = 0;
+        digest = Digests.NONE;
     }
 
     private PartitionLog build() throws IOException {
@@ -455,17 +459,23 @@ final class LogRecovery {
         for (int i = 0; i < all.length; i++) {
             all[i].setRolled(i + 1 < all.length);
         }
-        LogEnd end = new LogEnd(endOffset, all[all.length - 1], position);
+        LogEnd end = new LogEnd(endOffset, all[all.length - 1], position, digest);
         if (!isClean) {
             new ProducerSnapshots(disk, directory).deleteAfter(endOffset);
         }
         long start = Math.max(startOffset, all[0].baseOffset());
-        long abortsKnownTo = isClean ? endOffset : forgetAbortsBeyondCheckpoint(all);
-        EpochRecovery epochRecovery = new EpochRecovery(services, directory, checkpoint);
-        LeaderEpochs epochs = epochRecovery.restore(all, end, isClean);
-        PartitionLog log = new PartitionLog(id, config, services, all, end, start, epochs, abortsKnownTo);
-        if (!isClean) {
-            epochRecovery.markIfChanged(log.epochs());
+        long abortsKnownTo = restoreAborts(all, end);
+        LeaderEpochs epochs = epochRecovery.restore(all, end, isClean, damage);
+        PartitionLog log =
+                new PartitionLog(id, config, services, all, end, start, epochs, abortsKnownTo, stored.listed().values());
+        CorruptLogException found = damage.lowest();
+        if (found != null) {
+            log.damage().report(found);
+        }
+        epochRecovery.markIfChanged(log.epochs(), isClean);
+        if (isClean) {
+            writeRebuiltFiles(log);
+        } else {
             log.flusher().writeBeforeCheckpoint();
             log.flusher().markNewNames();
             log.flusher().force(end);
@@ -473,18 +483,43 @@ final class LogRecovery {
         return log;
     }
 
+    private static void writeRebuiltFiles(PartitionLog log) {
+        try {
+            log.flusher().writeBeforeCheckpoint();
+        } catch (FileSystemException e) {
+            // A full disk must not prevent the start. The next checkpoint of the log tries again.
+            logger.debug("Could not write the files of {}", log, e);
+        }
+    }
+
     /**
-     * Removes the entries of the transaction indexes above the checkpoint, because their batches may be lost. Returns
-     * the offset up to which the indexes are complete.
+     * Removes the entries of the transaction indexes above the checkpoint, because their batches may be lost. Rebuilds
+     * the indexes if one is damaged. Returns the offset up to which they are complete.
      */
-    private long forgetAbortsBeyondCheckpoint(Segment[] all) throws IOException {
-        long knownTo = checkpoint == null ? 0 : Math.min(checkpoint.offset(), endOffset);
-        for (int i = 0; i < all.length; i++) {
-            if (i + 1 == all.length || all[i + 1].baseOffset() > knownTo) {
-                all[i].transactions().truncateTo(knownTo);
+    private long restoreAborts(Segment[] all, LogEnd end) throws IOException {
+        long knownTo = Math.min(checkpoint.offset(), endOffset);
+        boolean isIntact = true;
+        for (Segment segment : all) {
+            long base = segment.baseOffset();
+            if (stored.hasAborts(base)) {
+                isIntact &= segment.transactions().verify(stored.abortsDigest(base), knownTo) || base >= knownTo;
+                segment.transactions().truncateTo(knownTo);
+                segment.transactions().drop();
             }
         }
-        return knownTo;
+        if (isIntact) {
+            return knownTo;
+        }
+        logger.warn("Rebuilding the transaction indexes of {}: one is missing or damaged", directory);
+        for (Segment segment : all) {
+            segment.transactions().truncateTo(0);
+        }
+        try {
+            ProducerSnapshots.findAborts(all, end);
+        } catch (CorruptLogException e) {
+            damage.addFatal(e);
+        }
+        return endOffset;
     }
 
     long rewrittenBytes() {

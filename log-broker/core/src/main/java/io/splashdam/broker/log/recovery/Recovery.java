@@ -1,5 +1,9 @@
 package io.splashdam.broker.log.recovery;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.nio.ByteBuffer;
 import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.LogServices;
 import io.splashdam.broker.log.PartitionLog;
@@ -17,7 +21,6 @@ import io.splashdam.broker.log.journal.JournalFiles;
 import io.splashdam.broker.log.journal.JournalScan;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,36 +39,31 @@ public final class Recovery {
     private final LogServices services;
     private final Disk disk;
     private final DurabilitySteps durabilitySteps;
-    private final JournalEntry.Origin origin;
+    private final LastRun lastRun;
     private final long nowMs;
     private final Predicate<UUID> isDeleted;
     private final CheckpointFile checkpoint;
-    private final Map<CheckpointEntry.Key, CheckpointEntry> checkpointed = new HashMap<>();
     private final Map<CheckpointEntry.Key, LogRecovery> recoveries = new LinkedHashMap<>();
     private final List<PartitionLog> logs = new ArrayList<>();
     private long sequence;
     private int entries;
     private final List<CheckpointEntry> finished = new ArrayList<>();
 
-    /** Reads the checkpoint in preparation for {@link #run}. */
+    /** Prepares {@link #run}. */
     public Recovery(
             LogServices services,
             DurabilitySteps durabilitySteps,
-            long journalId,
+            LastRun lastRun,
             long nowMs,
-            Predicate<UUID> isDeleted)
-            throws IOException {
+            Predicate<UUID> isDeleted) {
         this.services = services;
         this.disk = services.disk();
         this.durabilitySteps = durabilitySteps;
         this.nowMs = nowMs;
         this.isDeleted = isDeleted;
-        this.checkpoint = CheckpointFile.read(disk);
-        this.origin = new JournalEntry.Origin(journalId, checkpoint.generation());
+        this.lastRun = lastRun;
+        this.checkpoint = lastRun.checkpoint;
         this.sequence = checkpoint.covered();
-        for (CheckpointEntry entry : checkpoint.entries()) {
-            checkpointed.put(entry.key(), entry);
-        }
     }
 
     /** Opens the expected logs, and replays the journal if the last shutdown was not clean. */
@@ -73,8 +71,8 @@ public final class Recovery {
         for (Map.Entry<TopicIdPartition, LogConfig> each : expected.entrySet()) {
             open(each.getKey(), each.getValue());
         }
-        if (!checkpoint.isClean()) {
-            replay();
+        if (lastRun.journal != null) {
+            replay(lastRun.journal);
         }
         long rewrittenBytes = 0;
         long cutBytes = 0;
@@ -96,60 +94,94 @@ public final class Recovery {
 
     private void open(TopicIdPartition id, LogConfig config) throws IOException {
         CheckpointEntry.Key key = CheckpointEntry.Key.of(id);
-        PartitionMetadata.requireOwned(disk, services.directoryOf(id), id, isDeleted);
-        recoveries.put(
-                key,
-                new LogRecovery(
-                                id,
-                                config,
-                                services,
-                                durabilitySteps,
-                                checkpointed.get(key),
-                                checkpoint.isClean(),
-                                nowMs)
-                        .open());
+        String directory = services.directoryOf(id);
+        UUID owner = PartitionMetadata.read(disk, directory);
+        if (!id.topicId().equals(owner)) {
+            // A log is only in the checkpoint while it has the directory, so another topic id there is damage.
+            if (lastRun.checkpointOf(key) != null) {
+                disk.delete(directory + '/' + PartitionMetadata.FILE);
+            }
+            PartitionMetadata.requireOwned(disk, directory, id, isDeleted);
+        }
+        recoveries.put(key, new LogRecovery(id, config, services, durabilitySteps, lastRun, nowMs));
     }
 
-    private void replay() throws IOException {
-        List<JournalScan.ScannedEntry> found = JournalScan.read(disk, origin, checkpoint.covered());
+    private void replay(JournalScan journal) throws IOException {
+        List<JournalScan.ScannedEntry> found = journal.entries();
+        Set<LogRecovery> unconfirmed = new LinkedHashSet<>();
+        CorruptLogException gap = null;
+        long lastLost = 0;
         for (int i = 0; i < found.size(); i++) {
             JournalScan.ScannedEntry each = found.get(i);
-            JournalEntry entry = JournalScan.load(disk, origin, each);
-            // The next entry was written only after all forces of this one had succeeded.
-            boolean isSureToBeForced = i + 1 < found.size();
-            JournalEntry.Part damaged = firstDamagedReference(entry);
-            if (damaged != null) {
-                if (isSureToBeForced) {
-                    throw new CorruptLogException(
-                            JournalFiles.path(each.place().file()),
-                            each.place().position(),
-                            "entry " + entry.sequence() + " refers to offsets " + damaged.baseOffset() + " to "
-                                    + (damaged.nextOffset() - 1) + " of partition " + damaged.partition()
-                                    + " of topic id " + damaged.topicId()
-                                    + ", which had been forced to the disk, but are missing or damaged");
+            if (each.sequence() != sequence + 1) {
+                lastLost = each.sequence() - 1;
+                gap = damageAt(each, 0, "expected entry " + lastLost + " before this position, which had been forced"
+                        + " to the disk, but it is missing or damaged");
+                if (!services.isReplicated()) {
+                    throw gap;
                 }
-                return;
+                unconfirmed.addAll(recoveries.values());
+                sequence = lastLost;
             }
-            apply(entry, isSureToBeForced);
-            sequence = entry.sequence();
-            entries++;
+            // The next entry was written only after all forces of this one had succeeded.
+            if (apply(journal.load(each), each, i + 1 < found.size(), unconfirmed)) {
+                sequence = each.sequence();
+                entries++;
+            }
+        }
+        for (LogRecovery recovery : unconfirmed) {
+            recovery.onLostEntries(lastLost, Objects.requireNonNull(gap));
         }
     }
 
-    /** Returns the first part that refers to damaged or missing batches in a segment, or null if there is none. */
-    private JournalEntry.@Nullable Part firstDamagedReference(JournalEntry entry) throws IOException {
+    private static CorruptLogException damageAt(JournalScan.ScannedEntry entry, long offset, String what) {
+        return new CorruptLogException(
+                JournalFiles.path(entry.place().file()), entry.place().position(), offset, what);
+    }
+
+    /**
+     * Continues the logs with the batches of an entry, which it takes from the entry or else from their segment. Returns
+     * false and changes nothing if the entry may have been torn.
+     *
+     * @param unconfirmed the logs that are continued are removed from this set
+     */
+    private boolean apply(
+            JournalEntry entry, JournalScan.ScannedEntry scanned, boolean isSureToBeForced, Set<LogRecovery> unconfirmed)
+            throws IOException {
+        List<JournalEntry.Part> needed = new ArrayList<>();
         for (JournalEntry.Part part : entry.parts()) {
-            if (!part.isInline() && !isSkipped(part, entry)) {
-                LogRecovery recovery = recoveries.get(part.key());
-                if (recovery != null
-                        && !recovery.isCovered(part, entry.sequence())
-                        && durabilitySteps.checksReferences()
-                        && !recovery.isValid(part)) {
-                    return part;
+            if (!isSkipped(part, entry) && !recoveryOf(part).isCovered(part, entry.sequence())) {
+                needed.add(part);
+                if (!isSureToBeForced && batchesOf(entry, part) == null) {
+                    return false;
                 }
             }
         }
-        return null;
+        for (JournalEntry.Part part : needed) {
+            LogRecovery recovery = recoveryOf(part);
+            ByteBuffer batches = batchesOf(entry, part);
+            if (batches == null) {
+                recovery.skip(part, damageAt(scanned, part.baseOffset(), "entry " + entry.sequence() + " refers to offsets "
+                        + part.baseOffset() + " to " + (part.nextOffset() - 1) + " of partition " + part.partition()
+                        + " of topic id " + part.topicId()
+                        + ", which had been forced to the disk, but are missing or damaged"));
+            } else if (isSureToBeForced && !part.isInline()) {
+                recovery.accept(part, batches);
+            } else {
+                recovery.rewrite(part, batches);
+            }
+            unconfirmed.remove(recovery);
+        }
+        return true;
+    }
+
+    private LogRecovery recoveryOf(JournalEntry.Part part) {
+        return Objects.requireNonNull(recoveries.get(part.key()));
+    }
+
+    private @Nullable ByteBuffer batchesOf(JournalEntry entry, JournalEntry.Part part) throws IOException {
+        ByteBuffer inline = entry.intactBytesOf(part);
+        return inline == null ? recoveryOf(part).readFromSegment(part) : inline;
     }
 
     /** Returns whether a part belongs to a deleted topic. A part of an unknown topic is reported as damage. */
@@ -165,20 +197,6 @@ public final class Recovery {
                 0,
                 "entry " + entry.sequence() + " has batches of partition " + part.partition() + " of topic id "
                         + part.topicId() + ", but there is no such topic");
-    }
-
-    private void apply(JournalEntry entry, boolean isSureToBeForced) throws IOException {
-        for (JournalEntry.Part part : entry.parts()) {
-            LogRecovery recovery = isSkipped(part, entry) ? null : recoveries.get(part.key());
-            if (recovery == null || recovery.isCovered(part, entry.sequence())) {
-                continue;
-            }
-            if (part.isInline()) {
-                recovery.rewrite(part, entry.bytesOf(part));
-            } else {
-                recovery.accept(part, isSureToBeForced);
-            }
-        }
     }
 
     private List<String> strays(Map<TopicIdPartition, LogConfig> expected) throws IOException {
@@ -220,7 +238,8 @@ public final class Recovery {
 
     /** Returns the generation of new journal entries. Older entries after {@link #sequence} are no longer valid. */
     public long generation() {
-        return checkpoint.generation() + 1;
+        // After the loss of a checkpoint, the time is a number that no entry in the journal has.
+        return lastRun.checkpointDamage == null ? checkpoint.generation() + 1 : nowMs;
     }
 
     /** Returns the last journal entry whose batches are in the segments. */

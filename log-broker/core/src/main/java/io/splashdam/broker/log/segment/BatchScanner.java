@@ -6,7 +6,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Reads the batches of a file one after the other. Reads little more than their headers. Used by one thread at a time.
+ * Reads the batches of a file one after the other. Reads little more than their headers, and does not notice damage
+ * as {@link CheckedScanner} does. Used by one thread at a time.
  *
  * <pre>
  *  scanner.open(position, limit);
@@ -17,11 +18,11 @@ import java.nio.ByteBuffer;
  * </pre>
  */
 public final class BatchScanner {
-    private static final int CHUNK_BYTES = 16 * 1024;
+    static final int CHUNK_BYTES = 16 * 1024;
 
     private final ByteBuffer chunk;
     private final BatchView view = new BatchView();
-    private DiskFile file;
+    private final DiskFile file;
     private long chunkPosition;
     private long position;
     private long nextPosition;
@@ -37,13 +38,6 @@ public final class BatchScanner {
         this.file = file;
         this.chunk = ByteBuffer.allocate(Math.max(chunkBytes, BatchView.HEADER_BYTES))
                 .limit(0);
-    }
-
-    /** Opens a file at the batch that begins at {@code newPosition}. Reads no bytes from {@code newLimit} on. */
-    BatchScanner open(DiskFile newFile, long newPosition, long newLimit) {
-        file = newFile;
-        chunk.limit(0);
-        return open(newPosition, newLimit);
     }
 
     /** Restarts the scan for the byte range from {@code newPosition} to {@code newLimit}, and returns this scanner. */
@@ -70,6 +64,25 @@ public final class BatchScanner {
         }
         nextPosition = position + bytes;
         return true;
+    }
+
+    /**
+     * Returns {@code digest} with the batches from position {@code from} to {@code to} added. Afterwards {@link #position}
+     * is below {@code to} if they are not all plausible.
+     */
+    public int digest(int digest, int from, int to) throws IOException {
+        int sum = digest;
+        open(from, to);
+        while (next()) {
+            sum = Digests.add(sum, view);
+        }
+        return sum;
+    }
+
+    /** Returns whether at most an incomplete batch follows a position, as when a process is killed during a write. */
+    public boolean isAtTornEnd(long at) throws IOException {
+        open(at, limit);
+        return !next() && (limit - at < BatchView.HEADER_BYTES || view.sizeBytes() > limit - at);
     }
 
     private boolean hasInChunk(int bytes) {

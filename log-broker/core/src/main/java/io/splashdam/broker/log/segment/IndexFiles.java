@@ -2,31 +2,28 @@ package io.splashdam.broker.log.segment;
 
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
-import io.splashdam.broker.log.disk.PooledFile;
-import io.splashdam.broker.record.BatchView;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.nio.ByteBuffer;
 
 /**
  * Keeps the offset index and the time index of a segment on the disk. The files may lag behind the {@link Indexes} in
  * memory. The counts of their entries are guarded by the lock of the {@link Segment}.
+ *
+ * <p>Kafka's formats have no checksums. A third file therefore has eight bytes for each entry of the offset index: the
+ * {@linkplain Digests digest} of the segment at that position, and a digest of all three files up to that entry.
  */
 final class IndexFiles {
-    private static final Logger log = LoggerFactory.getLogger(IndexFiles.class);
+    private static final int DIGEST_ENTRY_BYTES = 8;
 
     private final Disk disk;
     private final String stem;
-    private final PooledFile file;
     private final long baseOffset;
     private int offsetEntriesInFile;
     private int timeEntriesInFile;
 
-    IndexFiles(Disk disk, String stem, PooledFile file, long baseOffset) {
+    IndexFiles(Disk disk, String stem, long baseOffset) {
         this.disk = disk;
         this.stem = stem;
-        this.file = file;
         this.baseOffset = baseOffset;
     }
 
@@ -44,46 +41,36 @@ final class IndexFiles {
         timeEntriesInFile = 0;
     }
 
-    /** Returns the entries for the first {@code sizeBytes} of the log file, or null if they are missing or wrong. */
-    @Nullable
+    /** Returns the entries for the first {@code sizeBytes} of the log file, up to the first missing or damaged one. */
     Indexes read(int sizeBytes) throws IOException {
-        if (!disk.exists(stem + LogFiles.INDEX)) {
-            return null;
-        }
-        OffsetIndex offsets = OffsetIndex.decode(LogFiles.read(disk, stem + LogFiles.INDEX), Integer.MAX_VALUE);
-        TimeIndex times = TimeIndex.decode(LogFiles.read(disk, stem + LogFiles.TIME_INDEX));
-        if (offsets == null || times == null) {
-            log.warn("Rebuilding the indexes of {}: their entries are not in ascending order", file.path());
-            return null;
-        }
+        ByteBuffer offsets = LogFiles.read(disk, stem + LogFiles.INDEX);
+        ByteBuffer times = LogFiles.read(disk, stem + LogFiles.TIME_INDEX);
+        ByteBuffer digests = LogFiles.read(disk, stem + LogFiles.DIGESTS);
         Indexes loaded = new Indexes();
-        loaded.offsets = offsets.upTo(sizeBytes);
+        int check = Digests.NONE;
+        while (offsets.remaining() >= OffsetIndex.ENTRY_BYTES && digests.remaining() >= DIGEST_ENTRY_BYTES) {
+            int relativeOffset = offsets.getInt();
+            int position = offsets.getInt();
+            int digest = digests.getInt();
+            // At most one time entry was added together with this one.
+            boolean hasTime = times.remaining() >= TimeIndex.ENTRY_BYTES
+                    && times.getInt(times.position() + Long.BYTES) < relativeOffset;
+            long timestampMs = hasTime ? times.getLong() : Segment.NO_TIMESTAMP;
+            int timeOffset = hasTime ? times.getInt() : 0;
+            check = Digests.add(check, relativeOffset, position, digest, timestampMs, timeOffset);
+            if (check != digests.getInt() || position >= sizeBytes) {
+                break;
+            }
+            loaded.offsets.add(relativeOffset, position, digest);
+            if (hasTime) {
+                loaded.maxTimestampMs = timestampMs;
+                loaded.maxTimestampOffset = baseOffset + timeOffset;
+                loaded.addTimeEntry(baseOffset);
+            }
+        }
         offsetEntriesInFile = loaded.offsets.count();
-        int last = loaded.offsets.count() - 1;
-        if (last >= 0
-                && !isBatchAt(
-                        loaded.offsets.position(last), baseOffset + loaded.offsets.relativeOffset(last), sizeBytes)) {
-            log.warn("Rebuilding the indexes of {}: the last entry does not point to a batch", file.path());
-            return null;
-        }
-        // Time index entries after the last offset index entry are dropped, because the scan of the log file adds them
-        // again.
-        loaded.times = last < 0 ? new TimeIndex() : times.upTo(loaded.offsets.relativeOffset(last));
         timeEntriesInFile = loaded.times.count();
-        if (loaded.times.count() > 0) {
-            loaded.maxTimestampMs = loaded.times.timestampMs(loaded.times.count() - 1);
-            loaded.maxTimestampOffset = baseOffset + loaded.times.relativeOffset(loaded.times.count() - 1);
-        }
         return loaded;
-    }
-
-    private boolean isBatchAt(int position, long lastOffset, int sizeBytes) throws IOException {
-        BatchScanner scanner = new BatchScanner(file.pin(), BatchView.HEADER_BYTES);
-        try {
-            return scanner.open(position, sizeBytes).next() && scanner.batch().lastOffset() == lastOffset;
-        } finally {
-            file.unpin();
-        }
     }
 
     /** Writes the entries that the files lack, up to the given counts. */
@@ -100,29 +87,48 @@ final class IndexFiles {
                 (long) offsetEntriesInFile * OffsetIndex.ENTRY_BYTES,
                 known.offsets.encode(offsetEntriesInFile, offsetEntries),
                 isForced);
+        LogFiles.writeAt(
+                disk,
+                stem + LogFiles.DIGESTS,
+                (long) offsetEntriesInFile * DIGEST_ENTRY_BYTES,
+                encodeDigests(known, offsetEntries, timeEntries),
+                isForced);
         offsetEntriesInFile = offsetEntries;
         timeEntriesInFile = timeEntries;
     }
 
+    private ByteBuffer encodeDigests(Indexes known, int offsetEntries, int timeEntries) {
+        ByteBuffer bytes = ByteBuffer.allocate((offsetEntries - offsetEntriesInFile) * DIGEST_ENTRY_BYTES);
+        OffsetIndex offsets = known.offsets;
+        int check = Digests.NONE;
+        int time = 0;
+        for (int entry = 0; entry < offsetEntries; entry++) {
+            int relativeOffset = offsets.relativeOffset(entry);
+            boolean hasTime = time < timeEntries && known.times.relativeOffset(time) < relativeOffset;
+            long timestampMs = hasTime ? known.times.timestampMs(time) : Segment.NO_TIMESTAMP;
+            int timeOffset = hasTime ? known.times.relativeOffset(time++) : 0;
+            check = Digests.add(
+                    check, relativeOffset, offsets.position(entry), offsets.digest(entry), timestampMs, timeOffset);
+            if (entry >= offsetEntriesInFile) {
+                bytes.putInt(offsets.digest(entry)).putInt(check);
+            }
+        }
+        return bytes.flip();
+    }
+
     /** Removes the entries for {@code fromPosition} and above. */
     void trim(int fromPosition) throws IOException {
-        if (!disk.exists(stem + LogFiles.INDEX)) {
-            return;
-        }
-        OffsetIndex offsets = OffsetIndex.decode(LogFiles.read(disk, stem + LogFiles.INDEX), Integer.MAX_VALUE);
-        TimeIndex times = TimeIndex.decode(LogFiles.read(disk, stem + LogFiles.TIME_INDEX));
-        OffsetIndex kept = offsets == null ? new OffsetIndex() : offsets.upTo(fromPosition);
-        if (times == null || kept.count() == 0) {
+        Indexes kept = read(fromPosition);
+        if (offsetEntriesInFile == 0) {
             delete();
-            return;
+        } else {
+            append(kept, offsetEntriesInFile, timeEntriesInFile, false);
         }
-        TimeIndex keptTimes = times.upTo(kept.relativeOffset(kept.count() - 1));
-        LogFiles.writeAt(disk, stem + LogFiles.INDEX, 0, kept.encode(0, kept.count()), false);
-        LogFiles.writeAt(disk, stem + LogFiles.TIME_INDEX, 0, keptTimes.encode(0, keptTimes.count()), false);
     }
 
     void delete() throws IOException {
         disk.delete(stem + LogFiles.INDEX);
         disk.delete(stem + LogFiles.TIME_INDEX);
+        disk.delete(stem + LogFiles.DIGESTS);
     }
 }

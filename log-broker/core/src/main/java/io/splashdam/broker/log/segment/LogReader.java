@@ -1,7 +1,5 @@
 package io.splashdam.broker.log.segment;
 
-import io.splashdam.broker.log.disk.CorruptLogException;
-import io.splashdam.broker.log.disk.DiskFile;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.broker.record.RecordView;
@@ -13,11 +11,8 @@ import org.jspecify.annotations.Nullable;
  * end that it has read.
  */
 public final class LogReader {
-    /**
-     * The number of bytes that are read at once when searching for a batch: several small batches, or the header of a
-     * large one.
-     */
-    private static final int SEEK_BYTES = 512;
+    /** The number of bytes that are read at once when searching for a batch: all headers of a block of default size. */
+    private static final int SEEK_BYTES = 4096 + BatchView.HEADER_BYTES;
 
     private LogReader() {}
 
@@ -38,29 +33,22 @@ public final class LogReader {
 
     /** Returns the position up to which a segment may be read. */
     public static int limitOf(Segment segment, LogEnd end) {
-        return segment == end.segment() ? end.position() : segment.sizeBytes();
+        if (segment == end.segment()) {
+            return end.position();
+        }
+        return segment.baseOffset() > end.segment().baseOffset() ? 0 : segment.sizeBytes();
     }
 
     /** Returns the log end after removing all batches with a record at or above {@code offset}. */
     public static LogEnd endBefore(Segment[] segments, LogEnd end, long offset) throws IOException {
         Segment last = segments[segmentOf(segments, offset)];
-        int limit = limitOf(last, end);
-        if (limit == 0) {
-            return new LogEnd(offset, last, 0);
+        if (limitOf(last, end) == 0 || offset == last.baseOffset()) {
+            return new LogEnd(offset, last, 0, Digests.NONE);
         }
-        BatchScanner scanner = new BatchScanner(last.file().pin());
-        try {
-            scanner.open(last.floorByOffset(offset), limit);
-            while (scanner.next()) {
-                // The batch contains the offset, or compaction has left a gap before it.
-                if (scanner.batch().nextOffset() > offset) {
-                    long before = Math.min(offset, scanner.batch().baseOffset());
-                    return new LogEnd(before, last, (int) scanner.position());
-                }
-            }
-            return new LogEnd(offset, last, (int) scanner.position());
-        } finally {
-            last.file().unpin();
+        try (CheckedScanner scanner = new CheckedScanner(last, end)) {
+            // The batch contains the offset, or compaction has left a gap before it.
+            long before = seek(scanner, offset) ? Math.min(offset, scanner.batch().baseOffset()) : offset;
+            return new LogEnd(before, last, scanner.position(), scanner.digest());
         }
     }
 
@@ -90,102 +78,54 @@ public final class LogReader {
         if (endPosition == 0) {
             return null;
         }
-        DiskFile file = segment.file().pin();
-        boolean isOwnershipTransferred = false;
-        try {
-            BatchScanner scanner = new BatchScanner(file, SEEK_BYTES);
-            if (!seek(scanner, segment, offset, endPosition)) {
+        try (CheckedScanner scanner = new CheckedScanner(segment, end, SEEK_BYTES)) {
+            if (!seek(scanner, offset)) {
                 return null;
             }
             BatchView batch = scanner.batch();
-            if (batch.nextOffset() > limit) {
+            if (batch.nextOffset() > limit || batch.sizeBytes() > maxBytes && !atLeastOneBatch) {
                 return LogSlice.empty(offset);
             }
-            int position = (int) scanner.position();
-            long firstBatchOffset = batch.baseOffset();
-            int firstBytes = batch.sizeBytes();
-            boolean isLimitBeyond =
-                    index + 1 < segments.length ? segments[index + 1].baseOffset() <= limit : end.offset() <= limit;
-            int readable = isLimitBeyond ? endPosition : endOfWhole(scanner, segment, limit, endPosition);
-            if (firstBytes > maxBytes && !atLeastOneBatch) {
-                return LogSlice.empty(offset);
+            var from = new LogEnd(batch.baseOffset(), segment, scanner.position(), scanner.digest());
+            long latest = (long) from.position() + Math.max(batch.sizeBytes(), maxBytes);
+            long segmentEnd = segment == end.segment() || index + 1 == segments.length
+                    ? end.offset()
+                    : segments[index + 1].baseOffset();
+            int digest = segment == end.segment() ? end.digest() : segment.digest();
+            var to = new LogEnd(segmentEnd, segment, endPosition, digest);
+            if (limit < segmentEnd || latest < endPosition) {
+                to = endWithin(scanner, to, limit, (int) Math.min(latest, endPosition));
             }
-            int wanted = Math.max(firstBytes, maxBytes);
-            int bytes = readable - position;
-            long endOffset = index + 1 < segments.length ? Math.min(limit, segments[index + 1].baseOffset()) : limit;
-            if (bytes > wanted) {
-                bytes = endOfBytes(scanner, segment, position, wanted, endPosition) - position;
-                // The scanner stands on the first batch that did not fit.
-                endOffset = Math.min(endOffset, scanner.batch().baseOffset());
-            }
-            isOwnershipTransferred = true;
-            return new LogSlice(segments, segment, file, position, bytes, firstBatchOffset, endOffset);
-        } finally {
-            if (!isOwnershipTransferred) {
-                segment.file().unpin();
-            }
+            return new LogSlice(segments, from, to);
         }
     }
 
     /**
      * Moves the scanner to the batch that contains {@code offset}, or to the next one if compaction has removed it.
-     * Rebuilds the index if it is wrong. Returns false if there is no such batch in the segment.
+     * Returns false if there is no such batch in the segment.
      */
-    private static boolean seek(BatchScanner scanner, Segment segment, long offset, int endPosition)
-            throws IOException {
-        int from = segment.floorByOffset(offset);
-        if (find(scanner, from, offset, endPosition)) {
-            return true;
-        }
-        if (from > 0 && scanner.position() < endPosition) {
-            segment.rebuildIndexes("offset " + offset + " is not at position " + from + " as the index says");
-            if (find(scanner, segment.floorByOffset(offset), offset, endPosition)) {
+    private static boolean seek(CheckedScanner scanner, long offset) throws IOException {
+        scanner.nearOffset(offset);
+        while (scanner.next()) {
+            if (scanner.batch().lastOffset() >= offset) {
                 return true;
             }
         }
-        if (scanner.position() < endPosition) {
-            throw new CorruptLogException(
-                    segment.toString(),
-                    scanner.position(),
-                    "expected the batch with offset " + offset + ", but there is none");
-        }
         return false;
     }
 
-    /**
-     * Searches forward from position {@code from}. Returns false if no batch reaches the offset. Also returns false if
-     * the first batch already begins after the offset, which means that the index was wrong.
-     */
-    private static boolean find(BatchScanner scanner, int from, long offset, int endPosition) throws IOException {
-        scanner.open(from, endPosition);
+    /** Returns the end of the last batch that ends at or before both an offset and a position. */
+    private static LogEnd endWithin(CheckedScanner scanner, LogEnd end, long offset, int position)
+            throws IOException {
+        scanner.nearPosition(Math.min(position, scanner.nearOffset(offset).nextPosition()));
+        long endOffset = Math.min(offset, end.offset());
         while (scanner.next()) {
-            BatchView batch = scanner.batch();
-            if (batch.lastOffset() >= offset) {
-                return batch.baseOffset() <= offset || from == 0 || scanner.position() > from;
+            if (scanner.batch().nextOffset() > offset || scanner.nextPosition() > position) {
+                endOffset = Math.min(endOffset, scanner.batch().baseOffset());
+                break;
             }
         }
-        return false;
-    }
-
-    /** Returns the position after the last batch whose records are all below {@code limit}. */
-    private static int endOfWhole(BatchScanner scanner, Segment segment, long limit, int endPosition)
-            throws IOException {
-        scanner.open(segment.floorByOffset(limit), endPosition);
-        while (scanner.next() && scanner.batch().nextOffset() <= limit) {
-            // Each step moves one batch forward.
-        }
-        return (int) scanner.position();
-    }
-
-    /** Returns the position after the last whole batch within {@code bytes} from {@code position}. */
-    private static int endOfBytes(BatchScanner scanner, Segment segment, int position, int bytes, int endPosition)
-            throws IOException {
-        int latest = position + bytes;
-        scanner.open(Math.max(position, segment.floorByPosition(latest)), endPosition);
-        while (scanner.next() && scanner.nextPosition() <= latest) {
-            // Each step moves one batch forward.
-        }
-        return (int) scanner.position();
+        return new LogEnd(endOffset, end.segment(), scanner.position(), scanner.digest());
     }
 
     /**
@@ -196,13 +136,11 @@ public final class LogReader {
             Segment[] segments, LogEnd end, long start, long timestampMs, long limit) throws IOException {
         for (int i = segmentOf(segments, start); i < segments.length; i++) {
             Segment segment = segments[i];
-            int endPosition = limitOf(segment, end);
-            if (endPosition == 0 || segment.maxTimestampMs() < timestampMs) {
+            if (limitOf(segment, end) == 0 || segment.maxTimestampMs() < timestampMs) {
                 continue;
             }
-            DiskFile file = segment.file().pin();
-            try {
-                BatchScanner scanner = new BatchScanner(file).open(segment.floorByTime(timestampMs), endPosition);
+            try (CheckedScanner scanner = new CheckedScanner(segment, end)) {
+                scanner.nearTime(timestampMs);
                 while (scanner.next() && scanner.batch().baseOffset() < limit) {
                     if (scanner.batch().maxTimestamp() >= timestampMs
                             && scanner.batch().lastOffset() >= start) {
@@ -212,8 +150,6 @@ public final class LogReader {
                         }
                     }
                 }
-            } finally {
-                segment.file().unpin();
             }
         }
         return null;
@@ -264,25 +200,20 @@ public final class LogReader {
         long greatest = Segment.NO_TIMESTAMP;
         for (int i = segments.length - 1; i >= segmentOf(segments, start); i--) {
             Segment segment = segments[i];
-            int endPosition = limitOf(segment, end);
-            if (endPosition == 0 || segment.baseOffset() >= limit || segment.maxTimestampMs() <= greatest) {
+            if (limitOf(segment, end) == 0 || segment.baseOffset() >= limit || segment.maxTimestampMs() <= greatest) {
                 continue;
             }
-            DiskFile file = segment.file().pin();
-            try {
-                int from = segment.floorByOffset(Math.max(start, segment.baseOffset()));
-                BatchScanner scanner = new BatchScanner(file).open(from, endPosition);
+            try (CheckedScanner scanner = new CheckedScanner(segment, end)) {
+                scanner.nearOffset(start);
                 while (scanner.next() && scanner.batch().baseOffset() < limit) {
                     greatest = Math.max(greatest, greatestTimestamp(scanner, start));
                 }
-            } finally {
-                segment.file().unpin();
             }
         }
         return greatest;
     }
 
-    private static long greatestTimestamp(BatchScanner scanner, long start) throws IOException {
+    private static long greatestTimestamp(CheckedScanner scanner, long start) throws IOException {
         BatchView batch = scanner.batch();
         if (batch.count() == 0 || batch.lastOffset() < start) {
             return Segment.NO_TIMESTAMP;

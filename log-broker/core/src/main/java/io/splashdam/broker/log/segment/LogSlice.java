@@ -1,5 +1,8 @@
 package io.splashdam.broker.log.segment;
 
+import java.util.Objects;
+import java.util.function.Consumer;
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.DiskFile;
 import io.splashdam.broker.log.disk.PooledFile;
 import java.io.IOException;
@@ -10,10 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Represents consecutive whole batches of one segment. Keeps the segment file open until it is released, which must be
- * done exactly once.
+ * done exactly once. Batches are verified when they are copied; call {@link #verify} before they are sent from the file.
  */
 public final class LogSlice {
     private static final Segment[] NONE = {};
+
+    /** Larger slices and batches are verified in parts. */
+    private static final int VERIFY_BYTES = 256 << 10;
+
+    private static final ThreadLocal<ByteBuffer> VERIFY_BUFFER =
+            ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(VERIFY_BYTES));
 
     private final @Nullable PooledFile pooled;
     private final @Nullable DiskFile file;
@@ -23,29 +32,28 @@ public final class LogSlice {
     private final long endOffset;
     private final Segment[] segments;
     private final long segmentBase;
+    private final int startDigest;
+    private final int endDigest;
+    private Consumer<CorruptLogException> onDamage = damage -> {};
+    private boolean isFresh;
     private boolean isReleased;
 
     /**
      * @param segments the segments of the log when the slice was read
-     * @param segment the segment that contains the batches; the caller has pinned its file
-     * @param endOffset an offset above all records of the slice
+     * @param from where the first batch begins
+     * @param to where the last batch ends, with an offset above all its records
      */
-    LogSlice(
-            Segment[] segments,
-            Segment segment,
-            DiskFile file,
-            long position,
-            int bytes,
-            long firstBatchOffset,
-            long endOffset) {
-        this.pooled = segment.file();
-        this.file = file;
-        this.position = position;
-        this.bytes = bytes;
-        this.firstBatchOffset = firstBatchOffset;
-        this.endOffset = endOffset;
+    LogSlice(Segment[] segments, LogEnd from, LogEnd to) throws IOException {
+        this.pooled = from.segment().file();
+        this.file = pooled.pin();
+        this.position = from.position();
+        this.bytes = to.position() - from.position();
+        this.firstBatchOffset = from.offset();
+        this.endOffset = to.offset();
         this.segments = segments;
-        this.segmentBase = segment.baseOffset();
+        this.segmentBase = from.segment().baseOffset();
+        this.startDigest = from.digest();
+        this.endDigest = to.digest();
     }
 
     private LogSlice(long offset) {
@@ -57,6 +65,20 @@ public final class LogSlice {
         this.endOffset = offset;
         this.segments = NONE;
         this.segmentBase = 0;
+        this.startDigest = Digests.NONE;
+        this.endDigest = Digests.NONE;
+    }
+
+    /**
+     * Sets what the log knows about the slice, and returns it.
+     *
+     * @param isJustWritten whether the batches were written so recently that they can only come from the page cache
+     * @param listener is called before a method reports damage
+     */
+    public LogSlice watched(boolean isJustWritten, Consumer<CorruptLogException> listener) {
+        isFresh = isJustWritten;
+        onDamage = listener;
+        return this;
     }
 
     /** Returns a slice without batches at the given offset. */
@@ -99,10 +121,14 @@ public final class LogSlice {
     public List<AbortedTransaction> abortedTransactions() throws IOException {
         List<AbortedTransaction> aborted = new ArrayList<>();
         boolean isComplete = false;
-        for (Segment each : segments) {
-            if (!isComplete && each.baseOffset() >= segmentBase) {
-                isComplete = each.transactions().collect(firstBatchOffset, endOffset, aborted);
+        try {
+            for (Segment each : segments) {
+                if (!isComplete && each.baseOffset() >= segmentBase) {
+                    isComplete = each.transactions().collect(firstBatchOffset, endOffset, aborted);
+                }
             }
+        } catch (CorruptLogException e) {
+            throw reported(e);
         }
         return aborted;
     }
@@ -119,14 +145,52 @@ public final class LogSlice {
         if (bytes == 0) {
             return;
         }
-        int limit = into.limit();
-        into.limit(into.position() + bytes);
-        int count = file().readFully(position, into);
-        into.limit(limit);
-        if (count < bytes) {
-            throw new IOException(
-                    "Expected " + bytes + " bytes at position " + position + " of a segment, but there were " + count);
+        ByteBuffer copy = into.slice(into.position(), bytes);
+        file().readFully(position, copy);
+        var check = new SliceCheck(startDigest);
+        check.add(copy.flip());
+        requireIntact(check);
+        into.position(into.position() + bytes);
+    }
+
+    /**
+     * Reads the batches to compare them with their checksums, unless they have just been written.
+     *
+     * @throws CorruptLogException if one is damaged
+     */
+    public void verify() throws IOException {
+        if (isFresh || bytes == 0) {
+            return;
         }
+        ByteBuffer part = VERIFY_BUFFER.get();
+        var check = new SliceCheck(startDigest);
+        do {
+            part.clear().limit(Math.min(VERIFY_BYTES, bytes - check.bytes()));
+            file().readFully(position + check.bytes(), part);
+        } while (check.add(part.flip()) && check.bytes() < bytes);
+        requireIntact(check);
+    }
+
+    private void requireIntact(SliceCheck check) throws CorruptLogException {
+        if (check.validBytes() != bytes || check.digest() != endDigest) {
+            throw reported(damage(check));
+        }
+    }
+
+    /** The offsets after the first batch are not certain, because their headers have not been verified on their own. */
+    private CorruptLogException damage(SliceCheck check) {
+        boolean isChecksum = check.validBytes() != bytes;
+        return new CorruptLogException(
+                Objects.requireNonNull(pooled).path(),
+                isChecksum ? position + check.validBytes() : position,
+                firstBatchOffset,
+                "a batch between the offsets " + firstBatchOffset + " and " + endOffset
+                        + (isChecksum ? " is incomplete or has a wrong checksum" : " has a damaged header"));
+    }
+
+    private CorruptLogException reported(CorruptLogException damage) {
+        onDamage.accept(damage);
+        return damage;
     }
 
     /** Releases the segment file. */

@@ -9,8 +9,6 @@ import io.splashdam.broker.record.BatchView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Represents a segment of a log: one file with consecutive batches, and its indexes.
@@ -22,7 +20,6 @@ public final class Segment {
     /** The greatest timestamp of a segment whose records have no timestamps. */
     public static final long NO_TIMESTAMP = -1;
 
-    private static final Logger log = LoggerFactory.getLogger(Segment.class);
     private static final int INDEX_LAG_ENTRIES = 64;
     private static final int REBUILT_INTERVAL_BYTES = 4096;
 
@@ -32,6 +29,7 @@ public final class Segment {
     private final PooledFile file;
     private final TransactionIndex transactions;
     private volatile int sizeBytes;
+    private volatile int digest;
 
     // Owned by the append thread until the segment is rolled.
     private boolean hasFailedAppend;
@@ -52,9 +50,9 @@ public final class Segment {
         this.disk = files.disk();
         this.baseOffset = baseOffset;
         this.stem = directory + '/' + LogFiles.name(baseOffset);
-        this.transactions = isNew ? TransactionIndex.empty(disk, stem) : TransactionIndex.existing(disk, stem);
+        this.transactions = isNew ? TransactionIndex.empty(disk, stem, baseOffset) : TransactionIndex.existing(disk, stem, baseOffset);
         this.file = new PooledFile(files, stem + LogFiles.LOG, this::dropIndexes);
-        this.indexFiles = new IndexFiles(disk, stem, file, baseOffset);
+        this.indexFiles = new IndexFiles(disk, stem, baseOffset);
         this.sizeBytes = sizeBytes;
     }
 
@@ -67,17 +65,12 @@ public final class Segment {
         return segment;
     }
 
-    /** Creates a segment whose file exists. Its indexes are loaded when they are needed. */
+    /** Creates a segment as it was written, whatever its file contains. Its indexes are loaded when they are needed. */
     public static Segment existing(
-            OpenFiles files,
-            String directory,
-            long baseOffset,
-            int sizeBytes,
-            boolean isRolled,
-            long nowMs,
-            long jitterMs) {
-        Segment segment = new Segment(files, directory, baseOffset, sizeBytes, false);
-        segment.isRolled = isRolled;
+            OpenFiles files, String directory, SegmentList.Entry written, long nowMs, long jitterMs) {
+        Segment segment = new Segment(files, directory, written.baseOffset(), written.sizeBytes(), false);
+        segment.digest = written.digest();
+        segment.isRolled = true;
         segment.createdMs = nowMs;
         segment.jitterMs = jitterMs;
         return segment;
@@ -105,6 +98,11 @@ public final class Segment {
         return sizeBytes;
     }
 
+    /** Returns the {@linkplain Digests digest} of the segment's batches. */
+    public int digest() {
+        return digest;
+    }
+
     /** Returns the file that contains the batches. */
     public PooledFile file() {
         return file;
@@ -118,6 +116,11 @@ public final class Segment {
     /** Returns the path of the segment's files without the extension. */
     public String stem() {
         return stem;
+    }
+
+    /** Returns whether a path is that of the log file or the transaction index. */
+    public boolean hasFile(String path) {
+        return path.equals(file.path()) || path.equals(stem + LogFiles.TXN_INDEX);
     }
 
     boolean isRolled() {
@@ -171,19 +174,15 @@ public final class Segment {
     /** Updates the indexes for an appended batch whose first byte is at {@code position}. */
     public void index(BatchView batch, int position, int intervalBytes) throws IOException {
         Indexes known = indexes();
-        long timestampMs = batch.maxTimestamp();
         if (position == 0) {
-            firstTimestampMs = timestampMs;
+            firstTimestampMs = batch.maxTimestamp();
         }
         if (bytesSinceIndexEntry > intervalBytes) {
-            known.times.add(known.maxTimestampMs, relative(known.maxTimestampOffset));
-            known.offsets.add(relative(batch.lastOffset()), position);
+            known.addEntry(baseOffset, batch, position, digest);
             bytesSinceIndexEntry = 0;
         }
-        if (timestampMs > known.maxTimestampMs && batch.count() > 0) {
-            known.maxTimestampOffset = batch.lastOffset();
-            known.maxTimestampMs = timestampMs;
-        }
+        known.addTimestamp(batch);
+        digest = Digests.add(digest, batch);
         bytesSinceIndexEntry += batch.sizeBytes();
     }
 
@@ -195,14 +194,7 @@ public final class Segment {
 
     /** Completes the time index after the cleaner has written the last batch. */
     public void finishCleaned() throws IOException {
-        Indexes known = indexes();
-        if (known.maxTimestampMs >= 0) {
-            known.times.add(known.maxTimestampMs, relative(known.maxTimestampOffset));
-        }
-    }
-
-    private int relative(long offset) {
-        return (int) (offset - baseOffset);
+        indexes().addTimeEntry(baseOffset);
     }
 
     /**
@@ -253,118 +245,99 @@ public final class Segment {
     /** Makes the segment read-only. */
     public void roll() throws IOException {
         removeFailedAppend();
-        Indexes known = indexes();
-        known.times.add(known.maxTimestampMs, relative(known.maxTimestampOffset));
+        indexes().addTimeEntry(baseOffset);
         isRolled = true;
     }
 
-    /** Removes the batches from {@code position} on. The segment accepts appends afterwards. */
-    public void truncate(int position) throws IOException {
-        file.truncate(position);
+    /** Removes the batches after {@code end}. The segment accepts appends afterwards. */
+    public synchronized void truncate(LogEnd end) throws IOException {
+        file.truncate(end.position());
         indexFiles.delete();
-        synchronized (this) {
-            sizeBytes = position;
-            hasFailedAppend = false;
-            isRolled = false;
-            indexes = null;
-            indexFiles.resetCounts();
-            firstTimestampMs = NO_TIMESTAMP;
-        }
+        sizeBytes = end.position();
+        digest = end.digest();
+        bytesSinceIndexEntry = 0;
+        hasFailedAppend = false;
+        isRolled = false;
+        indexes = null;
+        indexFiles.resetCounts();
+        firstTimestampMs = NO_TIMESTAMP;
     }
 
     // ---------------------------------------------------------------- any thread
 
     /** Returns the largest timestamp in the segment. Loads the indexes if necessary. */
     public long maxTimestampMs() throws IOException {
-        return indexes().maxTimestampMs;
-    }
-
-    /** Returns the offset of the last record in the first batch that has the greatest timestamp. */
-    long maxTimestampOffset() throws IOException {
-        return indexes().maxTimestampOffset;
-    }
-
-    /** Returns the position of a batch at or before the one that contains {@code offset}. */
-    public int floorByOffset(long offset) throws IOException {
-        return indexes().offsets.floorByOffset((int) Math.min(offset - baseOffset, Integer.MAX_VALUE));
-    }
-
-    /** Returns the position of a batch that begins at or before {@code position}. */
-    int floorByPosition(int position) throws IOException {
-        return indexes().offsets.floorByPosition(position);
-    }
-
-    /**
-     * Returns the position where a search for the first record with a timestamp of at least {@code timestampMs} must
-     * begin.
-     */
-    int floorByTime(long timestampMs) throws IOException {
         Indexes known = indexes();
-        return known.offsets.floorByOffset(known.times.floor(timestampMs));
+        if (known.isTailDamaged) {
+            int last = known.offsets.count() - 1;
+            throw new CorruptLogException(
+                    file.path(),
+                    last < 0 ? 0 : known.offsets.position(last),
+                    baseOffset,
+                    "a later batch is missing or has a damaged header");
+        }
+        return known.maxTimestampMs;
     }
 
-    private Indexes indexes() throws IOException {
+    Indexes indexes() throws IOException {
         Indexes known = indexes;
         return known == null ? load() : known;
     }
 
     private synchronized Indexes load() throws IOException {
-        if (indexes == null) {
-            Indexes loaded = sizeBytes == 0 || isReplaced ? null : indexFiles.read(sizeBytes);
-            int from = 0;
-            if (loaded == null) {
-                loaded = new Indexes();
-                indexFiles.resetCounts();
-            } else {
-                from = loaded.offsets.count() == 0 ? 0 : loaded.offsets.position(loaded.offsets.count() - 1);
+        Indexes known = indexes;
+        if (known == null) {
+            known = sizeBytes == 0 ? new Indexes() : readAndComplete();
+            if (isRolled) {
+                known.addTimeEntry(baseOffset);
             }
-            scanInto(loaded, from);
-            indexes = loaded;
+            indexes = known;
         }
-        return indexes;
+        return known;
     }
 
-    /** Deletes the indexes in memory and on the disk, and rebuilds them from the log file. */
-    synchronized void rebuildIndexes(String reason) throws IOException {
-        log.warn("Rebuilding the indexes of {}: {}", file.path(), reason);
-        if (!isReplaced) {
-            indexFiles.delete();
+    /** No entries are derived from damaged headers. The batches up to the last stored entry can still be read then. */
+    private Indexes readAndComplete() throws IOException {
+        Indexes loaded = readIndexFiles();
+        boolean hasStoredEntries = loaded.offsets.count() > 0;
+        if (scanInto(loaded)) {
+            return loaded;
         }
-        indexes = null;
-        load();
+        // After a power failure, the files may describe batches that were truncated.
+        loaded = new Indexes();
+        indexFiles.resetCounts();
+        if (!hasStoredEntries || !scanInto(loaded)) {
+            loaded = readIndexFiles();
+            loaded.isTailDamaged = true;
+        }
+        return loaded;
     }
 
-    private void scanInto(Indexes loaded, int from) throws IOException {
-        if (sizeBytes == 0) {
-            return;
-        }
+    private Indexes readIndexFiles() throws IOException {
+        return isReplaced ? new Indexes() : indexFiles.read(sizeBytes);
+    }
+
+    /** Adds the batches from the last entry on. Returns whether they lead to the digest of the segment. */
+    private boolean scanInto(Indexes loaded) throws IOException {
+        int last = loaded.offsets.count() - 1;
+        int found = last < 0 ? Digests.NONE : loaded.offsets.digest(last);
         BatchScanner scanner = new BatchScanner(file.pin());
         try {
-            scanner.open(from, sizeBytes);
-            int since = 0;
+            scanner.open(last < 0 ? 0 : loaded.offsets.position(last), sizeBytes);
+            bytesSinceIndexEntry = 0;
             while (scanner.next()) {
                 BatchView batch = scanner.batch();
-                boolean isKnown = loaded.offsets.count() > 0 && scanner.position() == from;
-                if (since > REBUILT_INTERVAL_BYTES && !isKnown) {
-                    loaded.times.add(loaded.maxTimestampMs, relative(loaded.maxTimestampOffset));
-                    loaded.offsets.add(relative(batch.lastOffset()), (int) scanner.position());
-                    since = 0;
+                if (bytesSinceIndexEntry > REBUILT_INTERVAL_BYTES) {
+                    loaded.addEntry(baseOffset, batch, (int) scanner.position(), found);
+                    bytesSinceIndexEntry = 0;
                 }
-                if (batch.maxTimestamp() > loaded.maxTimestampMs && batch.count() > 0) {
-                    loaded.maxTimestampOffset = batch.lastOffset();
-                    loaded.maxTimestampMs = batch.maxTimestamp();
-                }
-                since += batch.sizeBytes();
+                loaded.addTimestamp(batch);
+                found = Digests.add(found, batch);
+                bytesSinceIndexEntry += batch.sizeBytes();
             }
-            if (scanner.position() < sizeBytes) {
-                throw new CorruptLogException(file.path(), scanner.position(), "expected a batch, but there is none");
-            }
-            bytesSinceIndexEntry = since;
+            return scanner.position() == sizeBytes && found == digest;
         } finally {
             file.unpin();
-        }
-        if (isRolled) {
-            loaded.times.add(loaded.maxTimestampMs, relative(loaded.maxTimestampOffset));
         }
     }
 

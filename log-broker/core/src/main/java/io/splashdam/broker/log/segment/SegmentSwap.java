@@ -1,12 +1,12 @@
 package io.splashdam.broker.log.segment;
 
+import java.util.Map;
+import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,19 +17,18 @@ import java.util.List;
  *   2. write and force the file segment-swap: from here on the new segment is valid
  *   3. rename the old segments B.log, C.log … and delete their indexes
  *   4. rename B.log.cleaned to B.log, force the directory
- *   5. delete segment-swap
+ *   5. update the {@link SegmentList}, and delete segment-swap
  * </pre>
  *
  * <p>If {@code segment-swap} exists at the next start, recovery completes the swap. Otherwise it deletes files that end
  * in {@code .cleaned}.
  *
  * @param baseOffsets the base offsets of the old segments. The new segment has the first one
- * @param sizeBytes the size of the new segment
+ * @param cleaned the new segment
  */
-public record SegmentSwap(String directory, List<Long> baseOffsets, int sizeBytes) {
-    static final String FILE = "segment-swap";
+public record SegmentSwap(String directory, List<Long> baseOffsets, SegmentList.Entry cleaned) {
+    public static final String FILE = "segment-swap";
 
-    private static final String VERSION = "0";
 
     private String path(long baseOffset) {
         return directory + '/' + LogFiles.name(baseOffset);
@@ -73,42 +72,29 @@ public record SegmentSwap(String directory, List<Long> baseOffsets, int sizeByte
             disk.rename(target() + LogFiles.CLEANED, target());
         }
         disk.forceDirectory(directory);
+        Map<Long, SegmentList.Entry> listed = SegmentList.read(disk, directory);
+        listed.keySet().removeAll(baseOffsets);
+        listed.put(cleaned.baseOffset(), cleaned);
+        SegmentList.write(disk, directory, listed.values());
         disk.delete(manifest());
         // Without this force, a later segment with the base offset of an old one could be deleted after a crash.
         disk.forceDirectory(directory);
     }
 
     private ByteBuffer encode() {
-        StringBuilder text = new StringBuilder(VERSION)
-                .append('\n')
-                .append(sizeBytes)
-                .append('\n')
-                .append(baseOffsets.size())
-                .append('\n');
-        for (long baseOffset : baseOffsets) {
-            text.append(baseOffset).append('\n');
-        }
-        return ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8));
+        StringBuilder text = new StringBuilder(cleaned.encode());
+        baseOffsets.forEach(each -> text.append(each).append('\n'));
+        return CheckedText.encode(text.toString());
     }
 
     private static SegmentSwap decode(String directory, ByteBuffer bytes) throws CorruptLogException {
-        String[] lines = StandardCharsets.UTF_8.decode(bytes).toString().split("\n", -1);
-        try {
-            int count = Integer.parseInt(lines[2]);
-            List<Long> baseOffsets = new ArrayList<>(count);
-            for (int i = 0; i < count; i++) {
-                baseOffsets.add(Long.parseLong(lines[3 + i]));
-            }
-            if (lines[0].equals(VERSION) && !baseOffsets.isEmpty()) {
-                return new SegmentSwap(directory, baseOffsets, Integer.parseInt(lines[1]));
-            }
-        } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            // The exception below describes the error.
+        String text = CheckedText.decode(bytes);
+        if (text == null) {
+            throw new CorruptLogException(directory + '/' + FILE, 0, "the checksum does not match");
         }
-        throw new CorruptLogException(
-                directory + '/' + FILE,
-                0,
-                "expected a list of segments to replace, but found " + lines.length + " lines");
+        List<String> lines = text.lines().toList();
+        return new SegmentSwap(
+                directory, lines.stream().skip(1).map(Long::valueOf).toList(), SegmentList.Entry.decode(lines.get(0)));
     }
 
     /**
@@ -130,16 +116,15 @@ public record SegmentSwap(String directory, List<Long> baseOffsets, int sizeByte
     private void redo(Disk disk) throws IOException {
         boolean isRenamed = !disk.exists(target() + LogFiles.CLEANED);
         long found = disk.size(isRenamed ? target() : target() + LogFiles.CLEANED);
-        if (found != sizeBytes) {
+        if (found != cleaned.sizeBytes()) {
             throw new CorruptLogException(
-                    target(), found, "expected a compacted segment of " + sizeBytes + " bytes, as " + FILE + " says");
+                    target(), found, "expected a compacted segment of " + cleaned.sizeBytes() + " bytes, as " + FILE + " says");
         }
         for (long baseOffset : baseOffsets) {
             if (baseOffset != baseOffsets.get(0)) {
                 disk.delete(path(baseOffset) + LogFiles.LOG);
             }
-            disk.delete(path(baseOffset) + LogFiles.INDEX);
-            disk.delete(path(baseOffset) + LogFiles.TIME_INDEX);
+            new IndexFiles(disk, path(baseOffset), baseOffset).delete();
         }
         finish(disk);
     }

@@ -2,7 +2,6 @@ package io.splashdam.broker.log.segment;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The time index of a segment: a sparse list of timestamps with relative offsets. An entry says that no record up to
@@ -68,40 +67,11 @@ final class TimeIndex {
         return high < 0 ? 0 : relativeOffsets[high];
     }
 
-    /** Returns a copy without the entries at or after {@code relativeOffset}. */
-    TimeIndex upTo(int relativeOffset) {
-        int entry = count;
-        while (entry > 0 && relativeOffsets[entry - 1] >= relativeOffset) {
-            entry--;
-        }
-        TimeIndex kept = new TimeIndex();
-        kept.timestamps = Arrays.copyOf(timestamps, entry);
-        kept.relativeOffsets = Arrays.copyOf(relativeOffsets, entry);
-        kept.count = entry;
-        return kept;
-    }
-
     ByteBuffer encode(int from, int to) {
         ByteBuffer bytes = ByteBuffer.allocate((to - from) * ENTRY_BYTES);
         for (int entry = from; entry < to; entry++) {
             bytes.putLong(timestamps[entry]).putInt(relativeOffsets[entry]);
         }
         return bytes.flip();
-    }
-
-    /** Decodes an index file. Returns null if it is not valid. */
-    static @Nullable TimeIndex decode(ByteBuffer bytes) {
-        if (bytes.remaining() % ENTRY_BYTES != 0) {
-            return null;
-        }
-        TimeIndex index = new TimeIndex();
-        while (bytes.hasRemaining()) {
-            int before = index.count;
-            index.add(bytes.getLong(), bytes.getInt());
-            if (index.count == before) {
-                return null;
-            }
-        }
-        return index;
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.segment;
 
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This index cannot be rebuilt from its segment alone, because a transaction may begin in an earlier one. It is
  * therefore forced before each checkpoint. Recovery keeps the entries below the checkpoint and finds the later ones in
- * the log.
+ * the log. The {@link SegmentList} has the digest of the entries; recovery rebuilds a damaged index from the whole log.
  *
  * <p>Thread-safe; only the append thread adds entries. A segment without aborted transactions has no index file.
  */
@@ -29,27 +30,62 @@ public final class TransactionIndex {
 
     private final Disk disk;
     private final String path;
+    private final long baseOffset;
 
     // Guarded by this: entries are added, written and collected rarely.
     private @Nullable List<AbortedTransaction> entries;
     private int entriesInFile;
     private boolean isFileLonger;
     private boolean isKept;
+    private int digestOfFile;
 
-    private TransactionIndex(Disk disk, String stem, @Nullable List<AbortedTransaction> entries) {
+    private TransactionIndex(Disk disk, String stem, long baseOffset, @Nullable List<AbortedTransaction> entries) {
         this.disk = disk;
         this.path = stem + LogFiles.TXN_INDEX;
+        this.baseOffset = baseOffset;
         this.entries = entries;
     }
 
     /** Creates the index of a new segment. */
-    static TransactionIndex empty(Disk disk, String stem) {
-        return new TransactionIndex(disk, stem, new ArrayList<>());
+    static TransactionIndex empty(Disk disk, String stem, long baseOffset) {
+        return new TransactionIndex(disk, stem, baseOffset, new ArrayList<>());
     }
 
     /** Creates the index of an existing segment. The file is read when the index is needed. */
-    static TransactionIndex existing(Disk disk, String stem) {
-        return new TransactionIndex(disk, stem, null);
+    static TransactionIndex existing(Disk disk, String stem, long baseOffset) {
+        return new TransactionIndex(disk, stem, baseOffset, null);
+    }
+
+    /**
+     * Reads the file at startup. Returns whether it has the expected entries, and no other ones below {@code knownTo}.
+     * A crash may have left further ones above it.
+     */
+    public synchronized boolean verify(int expectedDigest, long knownTo) throws IOException {
+        int digest = Digests.NONE;
+        for (AbortedTransaction each : read()) {
+            if (digest == expectedDigest) {
+                return each.lastOffset() >= knownTo;
+            }
+            digest = add(digest, each);
+        }
+        return digest == expectedDigest;
+    }
+
+    /** Returns the digest of the entries in the file. */
+    public synchronized int digest() {
+        return digestOfFile;
+    }
+
+    private static int digestOf(List<AbortedTransaction> all) {
+        int digest = Digests.NONE;
+        for (AbortedTransaction each : all) {
+            digest = add(digest, each);
+        }
+        return digest;
+    }
+
+    private static int add(int digest, AbortedTransaction each) {
+        return Digests.add(digest, each.producerId(), each.firstOffset(), each.lastOffset(), each.lastStableOffset());
     }
 
     /** Adds an aborted transaction. Loads the index first if necessary. */
@@ -81,7 +117,7 @@ public final class TransactionIndex {
 
     /** Removes the entries whose marker is at or above {@code offset}. */
     public synchronized void truncateTo(long offset) throws IOException {
-        List<AbortedTransaction> known = load();
+        List<AbortedTransaction> known = entries == null && offset <= baseOffset ? read() : load();
         // These are the last entries, so the earlier ones stay unchanged in the file.
         known.removeIf(each -> each.lastOffset() >= offset);
         if (entriesInFile > known.size()) {
@@ -102,12 +138,13 @@ public final class TransactionIndex {
         boolean isNew = entriesInFile == 0;
         LogFiles.writeAt(disk, path, (long) entriesInFile * ENTRY_BYTES, encode(known, entriesInFile), true);
         entriesInFile = known.size();
+        digestOfFile = digestOf(known);
         isFileLonger = false;
         return isNew;
     }
 
     /** Removes the entries from memory if the file contains them. Called when the segment is not being read. */
-    synchronized void drop() {
+    public synchronized void drop() {
         List<AbortedTransaction> known = entries;
         if (known != null && known.size() == entriesInFile && !isFileLonger && !isKept) {
             entries = null;
@@ -134,6 +171,7 @@ public final class TransactionIndex {
             }
         }
         entriesInFile = kept.size();
+        digestOfFile = digestOf(kept);
         if (isNeeded) {
             LogFiles.writeAt(disk, path + LogFiles.CLEANED, 0, encode(kept, 0), true);
         } else {
@@ -151,15 +189,32 @@ public final class TransactionIndex {
         isKept = true;
     }
 
-    private List<AbortedTransaction> load() throws IOException {
+    /**
+     * Returns the entries, which the caller must not change. Reads them if necessary.
+     *
+     * @throws CorruptLogException if the file has changed since it was written
+     */
+    public synchronized List<AbortedTransaction> load() throws IOException {
         List<AbortedTransaction> known = entries;
         if (known == null) {
-            ByteBuffer file = LogFiles.read(disk, path);
-            known = decode(file);
-            entriesInFile = known.size();
-            isFileLonger = file.limit() > entriesInFile * ENTRY_BYTES;
-            entries = known;
+            int expected = digestOfFile;
+            known = read();
+            if (digestOfFile != expected) {
+                entries = null;
+                digestOfFile = expected;
+                throw new CorruptLogException(path, 0, baseOffset, "the digest is wrong; the next start rebuilds the file");
+            }
         }
+        return known;
+    }
+
+    private List<AbortedTransaction> read() throws IOException {
+        ByteBuffer file = LogFiles.read(disk, path);
+        List<AbortedTransaction> known = decode(file);
+        entriesInFile = known.size();
+        isFileLonger = file.limit() > entriesInFile * ENTRY_BYTES;
+        digestOfFile = digestOf(known);
+        entries = known;
         return known;
     }
 

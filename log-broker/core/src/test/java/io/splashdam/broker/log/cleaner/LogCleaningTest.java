@@ -126,7 +126,7 @@ class LogCleaningTest {
         LogCleaning cleaning = clean(logFixture);
 
         assertThat(Files.readString(root.resolve("logs/cleaner-offset-checkpoint")))
-                .isEqualTo("0\n1\nt 0 " + cleaning.end() + "\n");
+                .startsWith("0\n1\nt 0 " + cleaning.end() + "\nchecksum=");
         logFixture.directory.close();
         assertThat(open(COMPACTED).report.strayDirectories()).isEmpty();
     }

@@ -117,6 +117,7 @@ class DamageTest {
         logFixture.append(2, 100, 1001);
         logFixture.kill();
         LogCorrupter.flipByte(file(".journal", 0), secondEntryPosition() + 200);
+        LogCorrupter.truncate(file(".log", 0), Files.size(file(".log", 0)) - 1);
 
         LogFixture again = open(LogFixture.FSYNC);
 
@@ -131,7 +132,7 @@ class DamageTest {
         logFixture.append(2, 100, 1001);
         logFixture.append(2, 100, 1002);
         logFixture.kill();
-        LogCorrupter.flipByte(file(".journal", 0), secondEntryPosition() + 200);
+        LogCorrupter.flipByte(file(".journal", 0), secondEntryPosition() + 60);
 
         assertThatThrownBy(() -> open(LogFixture.FSYNC))
                 .isInstanceOf(CorruptLogException.class)

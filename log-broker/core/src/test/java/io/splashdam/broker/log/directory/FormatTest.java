@@ -78,7 +78,7 @@ class FormatTest {
         fill();
         Path directory = root.resolve("logs/t-0");
         assertThat(Files.readString(directory.resolve("leader-epoch-checkpoint")))
-                .isEqualTo("0\n1\n3 0\n");
+                .matches("0\n1\n3 0\nchecksum=\\p{XDigit}+\n");
         Uuid topicId = new Uuid(
                 LogFixture.ID.topicId().getMostSignificantBits(),
                 LogFixture.ID.topicId().getLeastSignificantBits());

@@ -15,6 +15,6 @@ class TimeIndexTest {
         assertThat(index.floor(100)).isZero();
         assertThat(index.floor(101)).isEqualTo(5);
         assertThat(index.floor(200)).isEqualTo(9);
-        assertThat(TimeIndex.decode(index.encode(0, 2)).count()).isEqualTo(2);
+        assertThat(index.encode(0, 2).remaining()).isEqualTo(2 * TimeIndex.ENTRY_BYTES);
     }
 }

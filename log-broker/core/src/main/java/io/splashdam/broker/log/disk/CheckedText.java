@@ -1,0 +1,44 @@
+package io.splashdam.broker.log.disk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads and writes small text files whose last line is {@code checksum=} and the CRC-32C of the lines before it. */
+public final class CheckedText {
+    public static final String KEY = "checksum=";
+
+    private static final Logger log = LoggerFactory.getLogger(CheckedText.class);
+
+    private CheckedText() {}
+
+    /** Returns the content of a file with these lines. */
+    public static ByteBuffer encode(String lines) {
+        CRC32C crc = new CRC32C();
+        crc.update(lines.getBytes(UTF_8));
+        return ByteBuffer.wrap((lines + KEY + Long.toHexString(crc.getValue()) + '\n').getBytes(UTF_8));
+    }
+
+    /** Returns the lines before the checksum, or null if it does not match. */
+    public static @Nullable String decode(ByteBuffer content) {
+        String text = UTF_8.decode(content.duplicate()).toString();
+        String lines = text.substring(0, Math.max(0, text.lastIndexOf(KEY)));
+        return encode(lines).equals(content) ? lines : null;
+    }
+
+    /** Reads a file that the caller can rebuild. Returns no lines if it is missing or damaged. */
+    public static String readDerived(Disk disk, String path) throws IOException {
+        ByteBuffer content = LogFiles.read(disk, path);
+        String lines = content.hasRemaining() ? decode(content) : "";
+        if (lines == null) {
+            log.warn("Rebuilding the file {}: its checksum does not match", path);
+            return "";
+        }
+        return lines;
+    }
+}
