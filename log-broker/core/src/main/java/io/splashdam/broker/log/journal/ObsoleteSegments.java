@@ -50,7 +50,8 @@ final class ObsoleteSegments {
     /** Renames the segments that are below the start offset in the checkpoint on the disk. They are deleted later. */
     void rename(Map<CheckpointEntry.Key, CheckpointEntry> entries, long nowMs) throws IOException {
         for (int count = waiting.size(); count > 0; count--) {
-            ObsoleteSegment next = waiting.poll();
+            // The segment stays in the queue until it has been handled, so that a failed rename is repeated.
+            ObsoleteSegment next = waiting.peek();
             if (next == null) {
                 return;
             }
@@ -64,6 +65,7 @@ final class ObsoleteSegments {
                 next.deleteAtMs = nowMs + next.log.config().fileDeleteDelayMs();
                 renamed.add(next);
             }
+            waiting.remove();
         }
     }
 
@@ -73,11 +75,11 @@ final class ObsoleteSegments {
         for (Iterator<ObsoleteSegment> all = renamed.iterator(); all.hasNext(); ) {
             ObsoleteSegment next = all.next();
             if (next.deleteAtMs <= nowMs || next.log.isDeleted()) {
-                all.remove();
                 next.segment.file().closeWhenUnused();
                 if (!next.log.isDeleted()) {
                     next.segment.deleteFiles();
                 }
+                all.remove();
                 count++;
             }
         }
@@ -94,9 +96,10 @@ final class ObsoleteSegments {
     /** Deletes the segments of a log that have not been renamed yet, without a delay. */
     void deleteWaiting(PartitionLog truncated) throws IOException {
         for (ObsoleteSegment each : waiting) {
-            if (each.log == truncated && waiting.remove(each)) {
+            if (each.log == truncated) {
                 each.segment.file().closeWhenUnused();
                 each.segment.deleteFiles();
+                waiting.remove(each);
             }
         }
     }

@@ -7,6 +7,7 @@ import io.splashdam.broker.log.segment.Digests;
 import io.splashdam.broker.log.segment.SegmentList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.splashdam.broker.log.disk.DiskFile;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LeaderEpochs;
 import io.splashdam.broker.log.LogConfig;
@@ -165,8 +166,12 @@ final class LogRecovery {
 
     private static ByteBuffer read(Segment segment, int position, int count) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(count);
-        segment.file().pin().readFully(position, bytes);
-        segment.file().unpin();
+        DiskFile file = segment.file().pin();
+        try {
+            file.readFully(position, bytes);
+        } finally {
+            segment.file().unpin();
+        }
         return bytes.flip();
     }
 
