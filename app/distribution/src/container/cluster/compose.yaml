@@ -13,7 +13,6 @@ x-node: &node
     - --quorum=1@node1:9192,2@node2:9192,3@node3:9192
     - --set=listeners=PLAINTEXT://:19092,PLAINTEXT_HOST://:9092,CONTROLLER://:9192
     - --set=controller.listener.names=CONTROLLER
-    - --set=min.insync.replicas=2
   mem_limit: 640m
   # A node is healthy when its replicas are in sync. Wait for that before you restart the next one.
   healthcheck:

@@ -82,7 +82,6 @@ spec:
             - --set=listeners=PLAINTEXT://:9092,CONTROLLER://:9192
             - --set=advertised.listeners=PLAINTEXT://splashdam-$(ID).$(DOMAIN):9092
             - --set=controller.listener.names=CONTROLLER
-            - --set=min.insync.replicas=2
           ports:
             - {name: kafka, containerPort: 9092}
             - {name: controller, containerPort: 9192}

@@ -49,7 +49,7 @@ record Observation(
         return partitions.stream()
                 .filter(p -> online.contains(p.leader()))
                 .filter(p -> p.isr().stream().filter(online::contains).count()
-                        < Math.min(minInSync.getOrDefault(p.topic(), 1), p.replicas().size()))
+                        < Math.min(minInSync.getOrDefault(p.topic(), 1), factorOf(p)))
                 .toList();
     }
 

@@ -53,7 +53,6 @@ record Actions(
     private void plan(List<Move> moves) {
         List<Move> fresh = moves.stream().filter(snapshot::isNew).toList();
         fresh.forEach(this::check);
-        execution.warnOfRejectedWrites(fresh);
         if (!fresh.isEmpty()) {
             terminal.err()
                     .printf(

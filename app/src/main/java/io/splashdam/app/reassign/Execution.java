@@ -41,24 +41,6 @@ final class Execution {
         throttle = new Throttle(cluster);
     }
 
-    /** New replicas count towards the number that must be in sync, which is otherwise limited to the replication factor. */
-    void warnOfRejectedWrites(List<Move> moves) {
-        List<Move> copying =
-                moves.stream().filter(move -> !move.adding().isEmpty()).toList();
-        Map<String, Integer> minimums = polling.get(() -> cluster.minInSyncReplicas(
-                copying.stream().map(move -> move.id().topic()).distinct().toList()));
-        List<TopicPartition> blocked = copying.stream()
-                .filter(move -> move.from().size() < minimums.getOrDefault(move.id().topic(), 1))
-                .map(Move::id)
-                .toList();
-        if (!blocked.isEmpty()) {
-            terminal.err()
-                    .println(
-                            "warning: writes to " + Words.examples(blocked)
-                                    + " will stop until the copies are in sync, because min.insync.replicas exceeds the current replicas; lower it for that time");
-        }
-    }
-
     void throttle(List<Move> moves, long bytesPerSecond) {
         polling.run(() -> throttle.apply(moves, bytesPerSecond));
     }

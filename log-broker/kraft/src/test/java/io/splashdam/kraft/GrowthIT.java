@@ -91,6 +91,7 @@ class GrowthIT {
 
             cluster.start(1);
             CompletableFuture.allOf(joinAsync(2), joinAsync(3)).join();
+            assertThat(cluster.broker(1).image().brokerConfigs("")).containsEntry("min.insync.replicas", "2");
             replicateEverything();
             cluster.stop(1);
             assertThat(cluster.broker(3).image().security()).isEqualTo(security);

@@ -36,7 +36,7 @@ final class RackCluster implements AutoCloseable {
     final Admin admin;
 
     RackCluster(Path root) {
-        nodes = new LocalCluster(root, 1, Map.of("replica.lag.time.max.ms", "60s"));
+        nodes = new LocalCluster(root, 1, Map.of("replica.lag.time.max.ms", "60s", "min.insync.replicas", "1"));
         IntStream.rangeClosed(1, 3).forEach(this::start);
         admin = Admin.create(Map.of("bootstrap.servers", nodes.address(1)));
     }

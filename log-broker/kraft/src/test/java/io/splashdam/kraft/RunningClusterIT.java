@@ -44,7 +44,7 @@ class RunningClusterIT {
 
     @BeforeAll
     static void start(@TempDir Path root) {
-        cluster = new LocalCluster(root, 3, Map.of("min.insync.replicas", "2")).startAll();
+        cluster = new LocalCluster(root, 3, Map.of()).startAll();
         admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()));
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
  * @param eligibleLeaders replicas outside the ISR that have all committed records (KIP-966)
  * @param lastKnownEligibleLeaders replicas that were eligible until they shut down uncleanly
  * @param asideReplicas replicas that have stepped aside, and that the controller does not elect (ADR 76)
+ * @param adding the replicas that a running reassignment adds
  */
 public record PartitionImage(
         List<Integer> replicas,
@@ -22,12 +23,25 @@ public record PartitionImage(
         int partitionEpoch,
         List<Integer> eligibleLeaders,
         List<Integer> lastKnownEligibleLeaders,
-        List<Integer> asideReplicas) {
+        List<Integer> asideReplicas,
+        List<Integer> adding) {
     /** The leader of a partition that is offline. */
     public static final int NO_LEADER = -1;
 
     /** Creates a partition without eligible leader replicas. */
     public PartitionImage(List<Integer> replicas, List<Integer> isr, int leader, int leaderEpoch, int partitionEpoch) {
-        this(replicas, isr, leader, leaderEpoch, partitionEpoch, List.of(), List.of(), List.of());
+        this(replicas, isr, leader, leaderEpoch, partitionEpoch, List.of(), List.of(), List.of(), List.of());
+    }
+
+    /**
+     * Returns how many replicas must be in sync to commit records. At most all replicas are required, as in Kafka. A
+     * new replica counts only once the controller can elect it, so a single replica accepts writes while it is copied.
+     */
+    public int requiredInSync(int minInSyncReplicas) {
+        int established = replicas.size();
+        for (Integer id : adding) {
+            established -= isr.contains(id) || eligibleLeaders.contains(id) ? 0 : 1;
+        }
+        return Math.min(minInSyncReplicas, established);
     }
 }

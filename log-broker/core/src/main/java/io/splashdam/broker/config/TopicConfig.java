@@ -82,6 +82,14 @@ public final class TopicConfig {
         return own == null ? broker.settings().int32(setting) : Integer.parseInt(setting.canonical(own));
     }
 
+    /**
+     * Returns the {@code min.insync.replicas} of a cluster that this node founds. Unless it is set, it is 2, so that a
+     * replicated partition never has an acknowledged record on one machine only (ADR 78).
+     */
+    public static int minInSyncReplicasOfNewCluster(BrokerConfig broker) {
+        return broker.settings().isGiven(TopicSettings.MIN_INSYNC_REPLICAS) ? minInSyncReplicas(broker, Map.of()) : 2;
+    }
+
     /** Returns true if a topic has a setting with this name. */
     public static boolean isSetting(String key) {
         return TopicSettings.all().containsKey(key);

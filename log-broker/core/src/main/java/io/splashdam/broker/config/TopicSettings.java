@@ -267,7 +267,7 @@ final class TopicSettings {
                     "1",
                     1,
                     NO_LIMIT,
-                    "With acks=all, a write is rejected if fewer replicas are in sync. The value is capped at the number of replicas of the partition."),
+                    "With acks=all, a write is rejected if fewer replicas are in sync. The value is capped at the number of replicas of the partition. A new cluster has the default 2."),
             "min.insync.replicas");
 
     static final Setting PREALLOCATE = add(

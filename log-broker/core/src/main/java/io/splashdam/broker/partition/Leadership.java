@@ -126,6 +126,10 @@ public final class Leadership {
     }
 
     synchronized String describeUnderMinIsr() {
+        if (!replicas.awaitedFollowers().isEmpty()) {
+            return "The brokers " + replicas.awaitedFollowers() + " failed while they joined the in-sync replicas of "
+                    + partition + ". Start them, or move their replicas away.";
+        }
         return "The in-sync replicas of " + partition + " are "
                 + replicas.state().isr() + ", but min.insync.replicas is " + replicas.minIsr()
                 + ". Start the brokers that are offline.";

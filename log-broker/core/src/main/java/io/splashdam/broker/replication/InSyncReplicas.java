@@ -33,7 +33,7 @@ public final class InSyncReplicas {
     /**
      * The followers that the controller has refused to add in this partition epoch. It may still accept a delayed earlier
      * attempt, so they count as in sync until the epoch changes. The leader causes that by proposing its ISR in another
-     * order. An ISR of one has no other order, but commits nothing unless {@code min.insync.replicas} is 1.
+     * order. An ISR of one has no other order, so it commits nothing until such a follower has joined or is moved away.
      */
     private final Set<Integer> refused = new HashSet<>();
 
@@ -143,7 +143,15 @@ public final class InSyncReplicas {
         if (!refused.isEmpty()) {
             Collections.rotate(smaller, 1);
         }
-        return smaller.equals(state.isr()) ? null : propose(smaller);
+        return smaller.equals(state.isr()) && !hasObsoleteEligibleLeaders() ? null : propose(smaller);
+    }
+
+    /**
+     * A reassignment to a single replica leaves the removed ones eligible, so they keep their logs and fall behind. Any
+     * proposal makes the controller calculate the eligible leaders again.
+     */
+    private boolean hasObsoleteEligibleLeaders() {
+        return !isUnderMinIsr() && !state.replicas().containsAll(state.eligibleLeaders());
     }
 
     private IsrChange propose(List<Integer> isr) {
@@ -165,21 +173,14 @@ public final class InSyncReplicas {
         switch (result.error()) {
             case NONE -> {
                 if (result.leaderEpoch() == state.leaderEpoch()) {
-                    state = new PartitionImage(
-                            state.replicas(),
-                            result.isr(),
-                            state.leader(),
-                            state.leaderEpoch(),
-                            result.partitionEpoch());
+                    state = stateAfter(result);
                     proposal = null;
                     refused.clear();
                 }
             }
             case INELIGIBLE_REPLICA, OPERATION_NOT_ATTEMPTED -> {
-                if (state.isr().size() > 1) {
-                    refused.addAll(change.isr().keySet());
-                    state.isr().forEach(refused::remove);
-                }
+                refused.addAll(change.isr().keySet());
+                state.isr().forEach(refused::remove);
                 proposal = null;
                 isBackingOff = true;
             }
@@ -188,6 +189,23 @@ public final class InSyncReplicas {
             }
             default -> isRetryDue = true;
         }
+    }
+
+    /** A response lacks the eligible leaders. Until the metadata arrives, any former in-sync replica may be one. */
+    private PartitionImage stateAfter(IsrChange.Result result) {
+        List<Integer> eligible = new ArrayList<>(state.replicas());
+        eligible.removeIf(id -> result.isr().contains(id)
+                || !(state.isr().contains(id) || state.eligibleLeaders().contains(id)));
+        return new PartitionImage(
+                state.replicas(),
+                result.isr(),
+                state.leader(),
+                state.leaderEpoch(),
+                result.partitionEpoch(),
+                eligible,
+                List.of(),
+                state.asideReplicas(),
+                state.adding());
     }
 
     /**
@@ -237,9 +255,14 @@ public final class InSyncReplicas {
         return offset;
     }
 
-    /** Returns whether fewer replicas are in sync than required. At most all replicas are required, as in Kafka. */
+    /** Returns whether fewer replicas are in sync than required. */
     public boolean isUnderMinIsr() {
-        return state.isr().size() < Math.min(minIsr, state.replicas().size());
+        return state.isr().size() < state.requiredInSync(minIsr) || !awaitedFollowers().isEmpty();
+    }
+
+    /** Returns the refused followers that a leader which is alone in sync must wait for. */
+    public Set<Integer> awaitedFollowers() {
+        return state.isr().size() == 1 ? refused : Set.of();
     }
 
     /**

@@ -63,7 +63,7 @@ class ConfigurationPageTest {
             A node belongs to a cluster if one of the first two settings is given. The exception is Kafka's configuration for one node: both
             roles, one address and `controller.listener.names` start a single node. A data directory cannot change between the two modes.
 
-            When a cluster is founded, `min.insync.replicas` of its first controller becomes a dynamic setting of all brokers, as in Kafka.
+            When a cluster is founded, `min.insync.replicas` of its first controller becomes a dynamic setting of all brokers. It is 2 unless it is set.
             Change it with `splashdam configs` afterwards.
             """;
 

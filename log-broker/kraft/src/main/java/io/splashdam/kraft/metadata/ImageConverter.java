@@ -120,7 +120,8 @@ public final class ImageConverter {
                         ? replicas.stream()
                                 .filter(id -> partition.directory(id).equals(DirectoryId.LOST))
                                 .toList()
-                        : List.of());
+                        : List.of(),
+                list(partition.addingReplicas));
     }
 
     private static List<Integer> list(int[] ids) {

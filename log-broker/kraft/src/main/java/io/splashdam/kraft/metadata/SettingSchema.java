@@ -61,6 +61,8 @@ public final class SettingSchema {
                 defaults.put(brokerSetting, setting.value());
             }
         }
+        // The first active controller of a cluster stores this value as the default of all brokers.
+        defaults.put("min.insync.replicas", String.valueOf(TopicConfig.minInSyncReplicasOfNewCluster(config)));
         return defaults;
     }
 }

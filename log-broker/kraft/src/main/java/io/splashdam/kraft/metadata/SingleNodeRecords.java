@@ -83,7 +83,7 @@ public final class SingleNodeRecords {
         String node = String.valueOf(image.nodeId());
         Map<String, String> ofCluster = new TreeMap<>(image.brokerConfigs(""));
         Map<String, String> ofNode = new TreeMap<>(image.brokerConfigs(node));
-        ofCluster.put(MIN_ISR, String.valueOf(TopicConfig.minInSyncReplicas(config, Map.of())));
+        ofCluster.put(MIN_ISR, String.valueOf(TopicConfig.minInSyncReplicasOfNewCluster(config)));
         ofNode.remove(MIN_ISR);
         addSettings(ConfigResource.Type.BROKER, "", ofCluster);
         addSettings(ConfigResource.Type.BROKER, node, ofNode);

@@ -105,22 +105,11 @@ class ReassignIT extends ClusterFixture {
     }
 
     @Test
-    void aMoveThatStopsWritesIsAnnounced() throws Exception {
-        cluster.add(1, Product.SPLASHDAM, Roles.BOTH)
-                .add(1, Product.SPLASHDAM, Roles.BROKER)
-                .start();
-        cluster.create(new NewTopic("strict", 1, (short) 1).configs(Map.of("min.insync.replicas", "2")));
-        cluster.create(new NewTopic("lenient", 1, (short) 1).configs(Map.of("min.insync.replicas", "1")));
-
-        assertThat(run("reassign --replication-factor 2 --dry-run").err()).contains("writes to strict-0 will stop");
-    }
-
-    @Test
     void leadersAreElectedOnRequest() throws Exception {
         cluster.add(1, Product.SPLASHDAM, Roles.BOTH)
                 .add(2, Product.SPLASHDAM, Roles.BROKER)
                 .start();
-        cluster.create(new NewTopic("pair", Map.of(0, List.of(2, 3))));
+        cluster.create(new NewTopic("pair", Map.of(0, List.of(2, 3))).configs(Map.of("min.insync.replicas", "1")));
         cluster.node(2).stop();
         cluster.awaitSettled();
         assertThat(run("elect-leaders").exitCode()).isEqualTo(1);

@@ -65,7 +65,7 @@ class ReplicaPlacementIT extends ClusterFixture {
         cluster.add(1, Product.SPLASHDAM, Roles.BOTH)
                 .add(2, Product.SPLASHDAM, Roles.BROKER)
                 .start();
-        cluster.create(new NewTopic("pair", Map.of(0, List.of(2, 3))));
+        cluster.create(new NewTopic("pair", Map.of(0, List.of(2, 3))).configs(Map.of("min.insync.replicas", "1")));
         cluster.create(new NewTopic("alone", Map.of(0, List.of(2))));
         write("pair", 1, Map.of());
         for (int id : List.of(3, 2)) {

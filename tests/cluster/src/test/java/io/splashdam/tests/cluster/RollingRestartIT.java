@@ -82,7 +82,6 @@ class RollingRestartIT extends ClusterFixture {
         }
         cluster.start();
         output("reassign --replication-factor 3");
-        output("configs --alter --entity-type brokers --entity-default --add-config min.insync.replicas=2");
         load.awaitProgress();
         first.kill().join();
 

@@ -80,7 +80,6 @@ final class History {
         TopicImage topic = image.topic(change.topicId());
         if (topic != null && result.error() == ErrorCode.INELIGIBLE_REPLICA) {
             time.count("ineligible replica", topic.name() + " " + change);
-            of(new TopicPartition(topic.name(), change.partition())).onRefused(change);
         }
     }
 

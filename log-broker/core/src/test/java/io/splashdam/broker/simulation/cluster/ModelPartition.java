@@ -84,9 +84,11 @@ final class ModelPartition {
                 : Stream.concat(target.stream(), state.replicas().stream())
                         .distinct()
                         .toList();
+        adding = isReassigned(proposedIsr) ? List.of() : adding;
         List<Integer> isr = proposedIsr.stream().filter(replicas::contains).toList();
+        int required = Math.min(minIsr, state.replicas().size());
         eligible.addAll(state.isr());
-        eligible.removeIf(id -> id == unclean || isr.contains(id) || isr.size() >= minIsr);
+        eligible.removeIf(id -> id == unclean || isr.contains(id) || isr.size() >= required);
         int leader = chooseLeader(replicas, isr, preferred);
         if (leader == NONE || isr.contains(leader)) {
             commit(replicas, isr, leader);
@@ -137,7 +139,7 @@ final class ModelPartition {
             int leaderEpoch = state.leaderEpoch() + (isNewEpoch ? 1 : 0);
             state = new PartitionImage(
                     replicas, isr, leader, leaderEpoch, state.partitionEpoch() + 1, eligibleLeaders,
-                    leader == NONE ? List.of(lastLeader) : List.of(), List.copyOf(aside));
+                    leader == NONE ? List.of(lastLeader) : List.of(), List.copyOf(aside), adding);
         }
     }
 }

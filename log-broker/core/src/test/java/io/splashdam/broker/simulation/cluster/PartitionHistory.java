@@ -3,7 +3,6 @@ package io.splashdam.broker.simulation.cluster;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.log.TopicIdPartition;
-import io.splashdam.broker.replication.IsrChange;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,13 +46,6 @@ final class PartitionHistory {
             isProtected = false;
         }
         state = next;
-    }
-
-    /** A leader that commits records alone cannot prevent that a delayed copy of a refused proposal is accepted. */
-    void onRefused(IsrChange change) {
-        if (change.isr().size() == 2 && configs.get("min.insync.replicas").equals("1")) {
-            isProtected = false;
-        }
     }
 
     boolean isElectable(int broker) {
