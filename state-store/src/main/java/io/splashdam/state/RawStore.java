@@ -150,6 +150,11 @@ public final class RawStore {
         }
     }
 
+    /** Returns the time from which the entries of a window, session or versioned store expire, or -1 if it is empty. */
+    public long streamTimeMs() {
+        return storeSegments.streamTimeMs();
+    }
+
     /** Returns true if a window or session store has deleted the entries of this time, and no longer accepts any. */
     public boolean hasDeleted(long timeMs) {
         return storeSegments.isDeleted(timeMs);

@@ -251,6 +251,11 @@ public final class Embedded implements LogClient {
     }
 
     @Override
+    public void deleteOlder(Map<TopicPartition, Long> timestampsMs) {
+        timestampsMs.forEach((partition, timeMs) -> deleteBefore(Map.of(partition, offsetForTime(partition, timeMs))));
+    }
+
+    @Override
     public long endOffset(TopicPartition partition) {
         return client.endOffset(partition.topic(), partition.partition());
     }

@@ -517,6 +517,20 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
+    public void deleteOlder(Map<TopicPartition, Long> timestampsMs) {
+        Map<org.apache.kafka.common.TopicPartition, OffsetSpec> wanted = new HashMap<>();
+        timestampsMs.forEach((each, timeMs) -> wanted.put(KafkaOffsets.toKafka(each), OffsetSpec.forTimestamp(timeMs)));
+        admin.callAsync(
+                "finding expired records of " + timestampsMs.keySet(),
+                client -> client.listOffsets(wanted).all().thenApply(found -> {
+                    Map<org.apache.kafka.common.TopicPartition, RecordsToDelete> old = new HashMap<>();
+                    // -1 means that there is no such record here, but "all records" in a deletion.
+                    found.forEach((each, at) -> old.put(each, RecordsToDelete.beforeOffset(Math.max(0, at.offset()))));
+                    return client.deleteRecords(old).all().whenComplete((done, failure) -> admin.logFailure("deleting expired records of " + old.keySet(), failure));
+                }));
+    }
+
+    @Override
     public void retain() {
         admin.retain();
     }

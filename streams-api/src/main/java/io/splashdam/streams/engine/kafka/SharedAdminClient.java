@@ -186,11 +186,13 @@ final class SharedAdminClient {
 
     /** Sends a request without waiting for its result. A failure is only logged. */
     void callAsync(String what, Function<Admin, KafkaFuture<?>> call) {
-        call.apply(client()).whenComplete((done, failure) -> {
-            if (failure != null) {
-                log.info("Kafka at {}: {} failed: {}", settings.bootstrap(), what, failure.getMessage());
-            }
-        });
+        call.apply(client()).whenComplete((done, failure) -> logFailure(what, failure));
+    }
+
+    void logFailure(String what, @Nullable Throwable failure) {
+        if (failure != null) {
+            log.info("Kafka at {}: {} failed: {}", settings.bootstrap(), what, failure.getMessage());
+        }
     }
 
     /** Sends a request once, and waits for a limited time. A failure is only logged. */

@@ -32,6 +32,7 @@ public final class Engine implements AutoCloseable {
     private final StoreOpener stores;
     private final StartOffsets startOffsets;
     private final RepartitionPurge repartitionPurge;
+    private final ChangelogExpiry changelogExpiry;
 
     private final TaskWiring wiring;
     private final TaskRunner taskRunner;
@@ -76,6 +77,7 @@ public final class Engine implements AutoCloseable {
         this.stores = stores;
         this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
+        this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
         this.wiring = new TaskWiring(topology, taskPlan, config, logClient, transaction, stores);
         this.taskRunner = new TaskRunner(topology, config, wiring);
         this.offsetMetadata = new OffsetMetadata(config.applicationId(), logClient, wiring);
@@ -443,6 +445,7 @@ public final class Engine implements AutoCloseable {
         if (commitCycle.isPending()) {
             commitCycle.finish(taskRunner.nowMs());
             repartitionPurge.committed(committing, taskRunner.nowMs());
+            changelogExpiry.committed(commitCycle.tasks(), taskRunner.nowMs());
             inputOffsets.onCommitted(committing);
             committing.clear();
             hasCommitted = true;

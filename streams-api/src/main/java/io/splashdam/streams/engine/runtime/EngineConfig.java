@@ -16,7 +16,7 @@ import java.util.Objects;
  * @param taskGroup the name of the sub-topologies that commit together; must be the same in every run of the
  *     application
  * @param exchange how records with new keys reach the tasks that own these keys
- * @param purgeIntervalMs how often processed records of repartition topics are deleted
+ * @param purgeIntervalMs how often processed records of repartition topics and expired ones of changelogs are deleted
  * @param handlers decide what happens to records that cannot be read, processed or written
  * @param maxCacheBytes the heap size for changed and recently used entries of all stores; with 0, tables forward every
  *     update

@@ -201,6 +201,9 @@ public interface LogClient {
      */
     default void deleteBefore(Map<TopicPartition, Long> offsets) {}
 
+    /** Like {@link #deleteBefore}, up to the first record that has the given timestamp or a later one. */
+    default void deleteOlder(Map<TopicPartition, Long> timestampsMs) {}
+
     /**
      * Returns true if several instances can share an application's tasks as members of a group. Otherwise a single
      * instance runs all tasks.

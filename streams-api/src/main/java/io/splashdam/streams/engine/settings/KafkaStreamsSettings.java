@@ -106,7 +106,7 @@ final class KafkaStreamsSettings extends SettingTable {
                 .means("With `exactly_once_v2`, outputs, state and offsets are committed together. With"
                         + " `at_least_once`, a crash can repeat records.");
         define("repartition.purge.interval.ms", Type.LONG, 30000L, atLeast(0))
-                .means("How often processed records are deleted from repartition topics, with `exchange=topic`.");
+                .means("How often processed records are deleted from repartition topics, and expired windows from changelogs.");
         define("rocksdb.config.setter", Type.CLASS, null)
                 .means("The `RocksDBConfigSetter` that changes the options of each store.");
         define(
@@ -118,7 +118,7 @@ final class KafkaStreamsSettings extends SettingTable {
                         + " broker. Otherwise it is `splashdam-streams` in the working directory with `splashdam run`, and in"
                         + " the temporary directory in other programs.");
         define("windowstore.changelog.additional.retention.ms", Type.LONG, 86400000L)
-                .means("How much longer than its store a new changelog keeps windows.");
+                .means("How much longer than its store a changelog keeps windows, by stream time.");
 
         in(Scope.CLIENTS);
         define("bootstrap.servers", Type.LIST, needsBrokers ? ConfigDef.NO_DEFAULT_VALUE : "", list(!needsBrokers))

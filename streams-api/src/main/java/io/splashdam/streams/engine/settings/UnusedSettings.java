@@ -109,11 +109,6 @@ final class UnusedSettings {
         if (name.equals("default.client.supplier") && !usesClientSupplier) {
             return "no effect, because KafkaStreams was created with its own supplier of clients, or with a log";
         }
-        if (name.equals("repartition.purge.interval.ms")
-                && logClient != null
-                && settings.exchange(logClient) == Exchange.LOCAL) {
-            return "no effect with exchange=local, which has no repartition topics";
-        }
         if (!SettingDefinitions.ALL.containsKey(name)
                 && ClientSettingNames.isFixed(name, settings.guarantee() == ProcessingGuarantee.EXACTLY_ONCE)) {
             return "no effect, because the application needs its own value for correct results";

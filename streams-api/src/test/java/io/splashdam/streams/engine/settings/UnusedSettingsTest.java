@@ -85,7 +85,7 @@ class UnusedSettingsTest {
     @Test
     void eachSettingCausesAWarningExactlyOutsideOfItsScope() {
         Set<String> names = new HashSet<>(SettingDefinitions.ALL.keySet());
-        names.removeAll(Set.of("bootstrap.servers", "repartition.purge.interval.ms"));
+        names.remove("bootstrap.servers");
         Map<Scope, UnusedSettings> modes = Map.of(
                 Scope.TOPOLOGY, unused(null, "exchange", "topic"),
                 Scope.APPLICATION, unused(SINGLE_BROKER, "exchange", "topic"),
@@ -132,8 +132,6 @@ class UnusedSettingsTest {
         assertThat(warnings(CLUSTER, "cache.max.bytes.buffering=1", "statestore.cache.max.bytes=2"))
                 .containsExactly("cache.max.bytes.buffering: no effect, because statestore.cache.max.bytes is set too");
         assertThat(warnings(CLUSTER, "rack.aware.assignment.strategy=min_traffic"))
-                .hasSize(1);
-        assertThat(warnings(CLUSTER, "exchange=local", "repartition.purge.interval.ms=1"))
                 .hasSize(1);
     }
 
