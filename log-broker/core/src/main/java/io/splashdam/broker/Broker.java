@@ -1,5 +1,8 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.limit.Budgets;
+import io.splashdam.broker.controller.MetadataMemory;
+import io.splashdam.broker.controller.LimitedSecurityChanges;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -56,6 +59,8 @@ public final class Broker implements AutoCloseable {
     private final Ring ring;
     private final NodeMode mode;
     private final Controller controller;
+    private final Budgets budgets;
+    private final MetadataMemory metadataMemory;
     private final Topics topics;
     private final BrokerConfigChanges brokerConfigChanges;
     private final GroupConfigChanges groupSettings;
@@ -99,10 +104,12 @@ public final class Broker implements AutoCloseable {
         recoveryReport = startup.recoverLogs(directory, loaded);
         monitoring.onRecovered(recoveryReport, descriptors);
 
+        budgets = startup.budgets();
+        metadataMemory = startup.startLimits(controller, this::image, monitoring);
         ring = startup.startRing(directory);
-        topics = new Topics(controller, config, this::image);
+        topics = new Topics(controller, config, this::image, metadataMemory);
         brokerConfigChanges = new BrokerConfigChanges(controller, config, this::image);
-        groupSettings = new GroupConfigChanges(controller, config);
+        groupSettings = new GroupConfigChanges(controller, config, metadataMemory);
         LocalStorage storage = new LocalStorage(directory, partitions, ring, config, monitoring.topics());
         coordinators = startup.createCoordinators(loaded, this::image, ring, topics, monitoring);
         mode.start(storage, image, this::publish, groups().admin()::onTopicDeleted, coordinators);
@@ -263,6 +270,16 @@ public final class Broker implements AutoCloseable {
     /** Returns the operations on topics: create, delete, add partitions and change settings. */
     public Topics topics() {
         return topics;
+    }
+
+    /** Returns the operations on users, ACLs and quotas. */
+    public LimitedSecurityChanges securityChanges() {
+        return new LimitedSecurityChanges(controller, metadataMemory);
+    }
+
+    /** Returns the limits on the state that clients create. */
+    public Budgets budgets() {
+        return budgets;
     }
 
     /** Returns the operations on the dynamic settings of brokers. */

@@ -1,5 +1,9 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.limit.Budgets;
+import io.splashdam.broker.partition.NewProducers;
+import io.splashdam.broker.controller.MetadataMemory;
+import io.splashdam.broker.metrics.LimitMetrics;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -50,7 +54,11 @@ final class BrokerStartup {
     private final RandomGenerator random;
     private final Deque<AutoCloseable> toClose;
     private final NodeMode mode;
-    private final Partitions partitions = new Partitions();
+    private final Budgets budgets;
+    private final Partitions partitions;
+
+    /** Set before the first partition is opened. */
+    private LongSupplier producerIdsEnd = () -> 0;
 
     BrokerStartup(
             BrokerConfig initial,
@@ -71,6 +79,8 @@ final class BrokerStartup {
         this.clock = clock;
         this.random = random;
         this.toClose = toClose;
+        this.budgets = initial.newBudgets(new LimitEvents(clock));
+        this.partitions = new Partitions(new NewProducers(budgets.producers(), () -> producerIdsEnd.getAsLong()));
     }
 
     DynamicBrokerConfig config() {
@@ -87,6 +97,10 @@ final class BrokerStartup {
 
     NodeMode mode() {
         return mode;
+    }
+
+    Budgets budgets() {
+        return budgets;
     }
 
     Partitions partitions() {
@@ -147,6 +161,13 @@ final class BrokerStartup {
         return directory.recover(Replicas.expectedLogs(loaded.image(), config.current()), loaded.isObsolete());
     }
 
+    MetadataMemory startLimits(Controller controller, Supplier<ClusterImage> images, BrokerMonitoring monitoring) {
+        producerIdsEnd = controller::producerIdsEnd;
+        MetadataMemory memory = new MetadataMemory(budgets, images);
+        monitoring.metrics().add(new LimitMetrics(budgets, memory::update));
+        return memory;
+    }
+
     Ring startRing(LogDirectory directory) {
         RingLimits limits = RingLimits.of(initial.ring().slots(), initial.ring().maxBytes());
         return closeOnShutdown(
@@ -169,7 +190,8 @@ final class BrokerStartup {
                 clock,
                 random,
                 loaded.controller()::nextProducerId,
-                new GroupEvents(monitoring.groups()));
+                new GroupEvents(monitoring.groups()),
+                budgets);
         Peers peers = loaded.peers();
         return closeOnShutdown(
                 peers == null

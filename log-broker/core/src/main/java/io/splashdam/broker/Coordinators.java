@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -62,7 +63,8 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
             InstantSource clock,
             RandomGenerator random,
             Supplier<? extends CompletionStage<Long>> producerIds,
-            GroupListener groupListener) {}
+            GroupListener groupListener,
+            Budgets budgets) {}
 
     private Coordinators(
             Components broker,
@@ -79,7 +81,8 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
                 maxBatchBytes,
                 broker.random(),
                 broker.groupListener(),
-                broker.image());
+                broker.image(),
+                broker.budgets());
         markers = new TransactionMarkers(leaders, guards, broker.ring(), groups, broker.clock());
         router = new MarkerRouter(leaders, markers, peers);
         transactions = new TransactionCoordinator(
@@ -89,7 +92,8 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
                 router,
                 broker.producerIds(),
                 () -> broker.image().get().features().transactionVersion() >= TransactionVersion.VERSION_2,
-                new TransactionEvents());
+                new TransactionEvents(),
+                broker.budgets().transactions());
         verifier = new TransactionVerifier(leaders, guards, broker.ring(), groups, transactions, peers);
     }
 

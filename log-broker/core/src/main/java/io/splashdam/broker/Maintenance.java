@@ -44,8 +44,9 @@ final class Maintenance {
             return;
         }
         try {
+            // First, because a failure of the retention must not keep producers from expiring.
+            partition.writer().expireProducers(nowMs, producerExpirationMs.getAsLong());
             partition.log().retention().maintain(nowMs, partition.highWatermark());
-            partition.log().appender().producers().expire(nowMs, producerExpirationMs.getAsLong());
         } catch (CorruptLogException e) {
             partition.log().damage().report(e);
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.AppendOutcome;
 import io.splashdam.broker.coordinator.CoordinatorBatches;
@@ -60,15 +61,22 @@ final class ReplicatedShardLog implements ShardLog {
             throw new IllegalArgumentException("Expected no atomic write in a cluster, but got one for " + partition);
         }
         ByteBuffer batch = encoder.encode(records, transaction, clock.millis());
-        Reply reply = new Reply(whenKnown);
+        Reply reply = new Reply(records.isEmpty() ? Owner.NONE : records.get(0).owner(), whenKnown);
         ring.submit(() -> ring.tryAppend(partition, batch, InternalTopicLog.ruleOf(transaction), reply));
     }
 
     private final class Reply implements AppendCallback {
+        private final Owner owner;
         private final Consumer<AppendOutcome> whenKnown;
 
-        Reply(Consumer<AppendOutcome> whenKnown) {
+        Reply(Owner owner, Consumer<AppendOutcome> whenKnown) {
+            this.owner = owner;
             this.whenKnown = whenKnown;
+        }
+
+        @Override
+        public Owner owner() {
+            return owner;
         }
 
         @Override

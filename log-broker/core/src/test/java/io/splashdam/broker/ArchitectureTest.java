@@ -57,6 +57,7 @@ class ArchitectureTest {
                     "producer",
                     "record",
                     "observe",
+                    "limit",
                     "cluster",
                     "cluster.security",
                     "backup",
@@ -70,6 +71,7 @@ class ArchitectureTest {
         "io.splashdam.broker.replication..",
         "io.splashdam.broker.cluster..",
         "io.splashdam.broker.observe..",
+        "io.splashdam.broker.limit..",
         "io.splashdam.broker.coordinator.assignor..",
         "io.splashdam.broker.coordinator.group..",
         "io.splashdam.broker.coordinator.transaction.."

@@ -2,6 +2,7 @@ package io.splashdam.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -98,7 +99,8 @@ final class CoordinatorNode implements TransactionPeers, AutoCloseable {
                         clock,
                         new Random(1),
                         () -> CompletableFuture.completedFuture(nextProducerId++),
-                        GroupListener.NONE),
+                        GroupListener.NONE,
+                        Budgets.unlimited()),
                 this);
     }
 

@@ -11,6 +11,7 @@ import static io.splashdam.broker.cluster.ErrorCode.OPERATION_NOT_ATTEMPTED;
 import static io.splashdam.broker.cluster.ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.coordinator.TransactionWrite;
@@ -133,7 +134,7 @@ class RemoteVerificationIT {
 
     @Test
     void aMarkerDuringTheVerificationRejectsOffsets() {
-        var committed = verifier.commitOffsets(version1, node.commitRequest(42));
+        var committed = verifier.commitOffsets(version1, node.commitRequest(42), Owner.NONE);
         receiveMarker(OFFSETS, version1, coordinatorEpoch);
         respond(OFFSETS, NONE);
         assertThat(node.answer(committed).errors()).containsExactly(CONCURRENT_TRANSACTIONS);
@@ -143,7 +144,7 @@ class RemoteVerificationIT {
 
     @Test
     void aVerificationDoesNotOutlastTheLeaderEpoch() {
-        var committed = verifier.commitOffsets(version1, node.commitRequest(42));
+        var committed = verifier.commitOffsets(version1, node.commitRequest(42), Owner.NONE);
         node.elect(OFFSETS, 2);
         node.elect(OFFSETS, 1);
         respond(OFFSETS, NONE);
@@ -151,7 +152,7 @@ class RemoteVerificationIT {
     }
 
     private void commitPendingOffset() {
-        var committed = verifier.commitOffsets(version1, node.commitRequest(42));
+        var committed = verifier.commitOffsets(version1, node.commitRequest(42), Owner.NONE);
         respond(OFFSETS, NONE);
         assertThat(node.answer(committed).errors()).containsExactly(NONE);
     }

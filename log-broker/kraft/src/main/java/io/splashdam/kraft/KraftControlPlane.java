@@ -142,7 +142,7 @@ final class KraftControlPlane implements ControlPlane {
 
     @Override
     public Controller controller(Supplier<ClusterImage> published) {
-        var controller = new ForwardingController(this::forward, published, producerIds::next);
+        var controller = new ForwardingController(this::forward, published, producerIds::next, () -> node.raft().image().get().producerIds().nextProducerId());
         onImageApplied = controller::onImageApplied;
         return controller;
     }

@@ -4,6 +4,7 @@ import static io.splashdam.kraft.Requests.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.apache.kafka.common.message.CreateTopicsRequestData;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.access.SampleRequest;
 import io.splashdam.broker.access.SecurityFixtures;
@@ -96,6 +97,17 @@ class ClusterAuthorizationIT {
     }
 
     @Test
+    void userCannotBypassTheLimitOnTopicsOnThePortOfAController() throws IOException {
+        SecurityFixtures.addAcls(cluster.broker(1), "ALLOW alice CREATE TOPIC direct");
+        var request = new CreateTopicsRequestData();
+        request.topics().add(new CreateTopicsRequestData.CreatableTopic().setName("direct").setNumPartitions(1).setReplicationFactor((short) 1));
+
+        try (Socket socket = logIn(cluster.controllerAddress(1), "alice")) {
+            assertThat(errorsOf(exchange(socket, request, 7))).containsExactly(ErrorCode.POLICY_VIOLATION);
+        }
+    }
+
+    @Test
     void everyApiOfTheControllerRefusesAUserWithoutAcls() throws IOException {
         assertAllRefused(cluster.controllerAddress(1), api -> !api.name.matches("ApiVersions|Sasl.*"));
     }
@@ -107,14 +119,16 @@ class ClusterAuthorizationIT {
                 api -> !SupportedApis.SINGLE_NODE.isKnown(api.id) || (api.forwardable && !api.name.endsWith("Token")));
     }
 
+    private static Socket logIn(String address, String user) throws IOException {
+        var socket = new Socket("127.0.0.1", Integer.parseInt(address.substring(address.indexOf(':') + 1)));
+        exchange(socket, new SaslHandshakeRequestData().setMechanism("PLAIN"), 1);
+        byte[] login = ("\0" + user + "\0" + SecurityFixtures.PASSWORD).getBytes(StandardCharsets.UTF_8);
+        exchange(socket, new SaslAuthenticateRequestData().setAuthBytes(login), 1);
+        return socket;
+    }
+
     private static void assertAllRefused(String address, Predicate<ApiKeys> isChecked) throws IOException {
-        try (var socket = new Socket("127.0.0.1", Integer.parseInt(address.substring(address.indexOf(':') + 1)))) {
-            exchange(socket, new SaslHandshakeRequestData().setMechanism("PLAIN"), 1);
-            exchange(
-                    socket,
-                    new SaslAuthenticateRequestData()
-                            .setAuthBytes(("\0eve\0" + SecurityFixtures.PASSWORD).getBytes(StandardCharsets.UTF_8)),
-                    1);
+        try (Socket socket = logIn(address, "eve")) {
             var listed = ((ApiVersionsResponseData) exchange(socket, new ApiVersionsRequestData(), 0)).apiKeys();
             assertThat(listed).hasSizeGreaterThan(30);
             for (var each : listed) {

@@ -82,7 +82,7 @@ public final class KafkaListeners implements ListenerFactory {
         SharedResources common = shared;
         if (common == null) {
             var limits = new SharedLimits(settings(broker.config().network()));
-            var sessions = new FetchSessions(broker.config().fetch().sessionCacheSlots(), new SecureRandom());
+            var sessions = new FetchSessions(broker.config().fetch().sessionCacheSlots(), new SecureRandom(), broker.budgets().fetchSessions());
             broker.dynamicConfig()
                     .addListener(changed -> limits.limitConnections(
                             changed.network().limits().maxConnections(),
@@ -90,6 +90,7 @@ public final class KafkaListeners implements ListenerFactory {
             limitNewConnections(broker, limits);
             var quotas = new ClientQuotas(
                     broker.config().quota(), () -> broker.image().security(), KafkaListeners::nowMs);
+            broker.metrics().add(quotas::writeTo);
             common = new SharedResources(limits, sessions, quotas);
             shared = common;
         }

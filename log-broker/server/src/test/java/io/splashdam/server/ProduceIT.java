@@ -192,15 +192,16 @@ class ProduceIT {
     @Test
     void repeatedBatchReturnsItsOriginalOffset() {
         byte[] value = "once".getBytes(StandardCharsets.UTF_8);
-        MemoryRecords first = idempotent(7, 0, value);
-        MemoryRecords second = idempotent(7, 1, value);
+        long id = splashdam.broker().controller().nextProducerId().join();
+        MemoryRecords first = idempotent(id, 0, value);
+        MemoryRecords second = idempotent(id, 1, value);
         assertThat(ask(request(ALL, topic(TOPIC, 0, first))).baseOffset()).isZero();
         assertThat(ask(request(ALL, topic(TOPIC, 0, second))).baseOffset()).isEqualTo(1);
-        PartitionProduceResponse again = ask(request(ALL, topic(TOPIC, 0, idempotent(7, 0, value))));
+        PartitionProduceResponse again = ask(request(ALL, topic(TOPIC, 0, idempotent(id, 0, value))));
         assertThat(again.errorCode()).isZero();
         assertThat(again.baseOffset()).isZero();
         assertThat(splashdam.client().endOffset(TOPIC, 0)).isEqualTo(2);
-        assertThat(ask(request(ALL, topic(TOPIC, 0, idempotent(7, 5, value)))).errorCode())
+        assertThat(ask(request(ALL, topic(TOPIC, 0, idempotent(id, 5, value)))).errorCode())
                 .isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.code());
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.broker.access;
 
+import io.splashdam.broker.limit.Owner;
 import java.net.InetAddress;
 
 /**
@@ -11,6 +12,11 @@ import java.net.InetAddress;
 public record Caller(String principal, InetAddress address, String listener) {
     /** The principal of clients that have not logged in. */
     public static final String ANONYMOUS = "User:ANONYMOUS";
+
+    /** Returns the owner of the state that this client creates. Clients without a login are told apart by address. */
+    public Owner owner() {
+        return Owner.named(principal.equals(ANONYMOUS) ? principal + '@' + address.getHostAddress() : principal);
+    }
 
     /** Returns the type of the principal. */
     public String type() {

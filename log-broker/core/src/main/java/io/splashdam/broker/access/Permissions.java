@@ -1,5 +1,6 @@
 package io.splashdam.broker.access;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.observe.EventLine;
@@ -11,17 +12,24 @@ import io.splashdam.broker.observe.EventLine;
 public final class Permissions {
     private final Authorizer authorizer;
     private final Caller caller;
+    private final Owner owner;
     private final boolean isUnrestricted;
 
     Permissions(Authorizer authorizer, Caller caller, boolean isUnrestricted) {
         this.authorizer = authorizer;
         this.caller = caller;
+        this.owner = caller.owner();
         this.isUnrestricted = isUnrestricted;
     }
 
     /** Returns the client. */
     public Caller caller() {
         return caller;
+    }
+
+    /** Returns the owner of the state that the client creates. */
+    public Owner owner() {
+        return owner;
     }
 
     /** Returns whether the client is a super user, or ACLs are not enforced. */

@@ -1,5 +1,8 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Budgets;
+import java.util.function.Consumer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -50,7 +53,7 @@ public final class BrokerConfig {
         this.storage = StorageConfig.of(settings);
         this.cleaning = CleaningConfig.of(settings, machine);
         this.fetch = FetchConfig.of(settings);
-        this.group = GroupConfig.of(settings, machine);
+        this.group = GroupConfig.of(settings);
         this.console = ConsoleConfig.of(settings);
         this.transaction = TransactionConfig.of(settings);
         this.cluster = cluster(settings, foreign, Listeners.of(settings, foreign));
@@ -137,7 +140,7 @@ public final class BrokerConfig {
         problems.check(() -> QuotaConfig.of(settings));
         problems.check(() -> AuthorizerConfig.of(settings));
         problems.check(() -> CleaningConfig.of(settings, machine));
-        problems.check(() -> GroupConfig.of(settings, machine));
+        problems.check(() -> GroupConfig.of(settings));
         problems.check(() -> ConsoleConfig.of(settings));
         // The defaults for topics must be valid together.
         problems.check(() -> TopicConfig.of(settings, Map.of()));
@@ -299,6 +302,11 @@ public final class BrokerConfig {
     /** Returns the settings of quotas. */
     public QuotaConfig quota() {
         return quota;
+    }
+
+    /** Creates empty budgets with the configured limits. The listener is called for each refusal. */
+    public Budgets newBudgets(Consumer<Budget.Refusal> listener) {
+        return LimitSettings.budgets(settings, machine, listener);
     }
 
     /** Returns the limits of the ring. */

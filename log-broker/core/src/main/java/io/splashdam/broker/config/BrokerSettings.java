@@ -612,15 +612,6 @@ final class BrokerSettings {
             NO_LIMIT,
             "The maximum size of the requests that wait for the group coordinator. Further requests are"
                     + " rejected with a retriable error."));
-    static final Setting GROUP_MEMBERS_MAX_BYTES = add(Setting.int64(
-            "group.coordinator.members.max.bytes",
-            BYTES,
-            "-1",
-            -1,
-            NO_LIMIT,
-            "The maximum size of the names, subscriptions and assignments of the members of all groups."
-                    + " Further members are rejected with the error GROUP_MAX_SIZE_REACHED. -1 means an eighth of"
-                    + " the maximum heap size, but at least 8 MiB (Kafka: no limit)."));
     static final Setting OFFSET_METADATA_MAX_BYTES = add(Setting.int32(
             "offset.metadata.max.bytes",
             BYTES,
@@ -741,6 +732,7 @@ final class BrokerSettings {
         add(TopicSettings.INTERNAL_SEGMENT_BYTES);
         AuthorizerConfig.SETTINGS.forEach(BrokerSettings::add);
         QuotaConfig.SETTINGS.forEach(BrokerSettings::add);
+        LimitSettings.forEach(BrokerSettings::add);
         ClusterSettings.all().forEach(BrokerSettings::add);
     }
 

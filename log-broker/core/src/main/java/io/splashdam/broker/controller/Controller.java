@@ -81,4 +81,7 @@ public interface Controller {
 
     /** Returns a new producer id, which is never returned again. */
     CompletableFuture<Long> nextProducerId();
+
+    /** Returns the lowest producer id that no broker has reserved, as far as this one knows. */
+    long producerIdsEnd();
 }

@@ -1,5 +1,6 @@
 package io.splashdam.broker.controller;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConfigChange;
@@ -20,35 +21,43 @@ public final class GroupConfigChanges {
 
     private final Controller controller;
     private final DynamicBrokerConfig config;
+    private final MetadataMemory memory;
+    private final Owner owner;
 
     /** Creates the front end for the settings of groups. */
-    public GroupConfigChanges(Controller controller, DynamicBrokerConfig config) {
+    public GroupConfigChanges(Controller controller, DynamicBrokerConfig config, MetadataMemory memory) {
+        this(controller, config, memory, Owner.NONE);
+    }
+
+    private GroupConfigChanges(Controller controller, DynamicBrokerConfig config, MetadataMemory memory, Owner owner) {
         this.controller = controller;
         this.config = config;
+        this.memory = memory;
+        this.owner = owner;
     }
 
     /** Returns a view that makes changes for a client, see {@link Controller#onBehalfOf}. */
     public GroupConfigChanges onBehalfOf(Caller caller) {
-        return new GroupConfigChanges(controller.onBehalfOf(caller), config);
+        return new GroupConfigChanges(controller.onBehalfOf(caller), config, memory, caller.owner());
     }
 
     /** Applies the changes in their order. Other settings stay as they are. */
     public CompletableFuture<Outcome> alterConfigs(String group, List<ConfigChange> changes, boolean validateOnly) {
-        return change(group, new ConfigUpdate(changes, own -> changed(own, changes)), validateOnly);
+        return change(group, changes, new ConfigUpdate(changes, own -> changed(own, changes)), validateOnly);
     }
 
     /** Replaces all settings of the group by {@code configs}. */
     public CompletableFuture<Outcome> replaceConfigs(String group, Map<String, String> configs, boolean validateOnly) {
         List<ConfigChange> changes = new ArrayList<>();
         configs.forEach((name, value) -> changes.add(new ConfigChange(ConfigChange.Op.SET, name, value)));
-        return change(group, ConfigUpdate.replacement(() -> changed(Map.of(), changes)), validateOnly);
+        return change(group, changes, ConfigUpdate.replacement(() -> changed(Map.of(), changes)), validateOnly);
     }
 
     private Map<String, String> changed(Map<String, String> own, List<ConfigChange> changes) {
         return config.current().group().changed(own, changes);
     }
 
-    private CompletableFuture<Outcome> change(String group, ConfigUpdate update, boolean validateOnly) {
+    private CompletableFuture<Outcome> change(String group, List<ConfigChange> changes, ConfigUpdate update, boolean validateOnly) {
         if (group.isEmpty() || group.length() > MAX_ID_CHARS) {
             return CompletableFuture.completedFuture(new Outcome(
                     ErrorCode.INVALID_REQUEST,
@@ -58,6 +67,6 @@ public final class GroupConfigChanges {
                             : "The group id is too long. The maximum is " + MAX_ID_CHARS + " characters.",
                     null));
         }
-        return controller.configureGroup(group, update, validateOnly);
+        return memory.changeGroup(group, owner, changes, () -> controller.configureGroup(group, update, validateOnly));
     }
 }

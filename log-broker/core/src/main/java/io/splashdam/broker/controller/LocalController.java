@@ -171,8 +171,8 @@ public final class LocalController implements Controller {
         return future;
     }
 
-    /** Returns the lowest producer id that has never been reserved. Must be called after the executor has stopped. */
-    public long firstUnreservedProducerId() {
+    @Override
+    public long producerIdsEnd() {
         return shard.nextProducerId();
     }
 

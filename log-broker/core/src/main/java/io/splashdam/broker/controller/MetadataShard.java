@@ -28,12 +28,13 @@ import org.jspecify.annotations.Nullable;
  * The cluster metadata and the rules for changing it. Pure: it has no clock, file or thread. Only {@link #replay}
  * changes the state.
  *
- * <p>Owned by the controller's thread. The result of {@link #image} is immutable and can be used by any thread.
+ * <p>Owned by the controller's thread. The result of {@link #image} is immutable and can be used by any thread, which
+ * may also call {@link #nextProducerId}.
  */
 final class MetadataShard {
     private final SecurityState security = new SecurityState();
     private ClusterImage image;
-    private long nextProducerId;
+    private volatile long nextProducerId;
     private long commands;
 
     MetadataShard(String clusterId, int nodeId) {

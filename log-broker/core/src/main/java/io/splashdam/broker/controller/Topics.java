@@ -1,5 +1,6 @@
 package io.splashdam.broker.controller;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -38,21 +39,27 @@ public final class Topics {
     private final DynamicBrokerConfig config;
     private final Supplier<ClusterImage> image;
     private final Map<String, CompletableFuture<Outcome>> creationsInProgress;
+    private final MetadataMemory memory;
+    private final Owner owner;
 
     /**
      * Creates the front end for topics.
      *
      * @param image returns the current metadata
      */
-    public Topics(Controller controller, DynamicBrokerConfig config, Supplier<ClusterImage> image) {
-        this(controller, config, image, new ConcurrentHashMap<>());
+    public Topics(Controller controller, DynamicBrokerConfig config, Supplier<ClusterImage> image, MetadataMemory memory) {
+        this(controller, config, image, new ConcurrentHashMap<>(), memory, Owner.NONE);
     }
 
     private Topics(
             Controller controller,
             DynamicBrokerConfig config,
             Supplier<ClusterImage> image,
-            Map<String, CompletableFuture<Outcome>> creationsInProgress) {
+            Map<String, CompletableFuture<Outcome>> creationsInProgress,
+            MetadataMemory memory,
+            Owner owner) {
+        this.memory = memory;
+        this.owner = owner;
         this.creationsInProgress = creationsInProgress;
         this.controller = controller;
         this.config = config;
@@ -61,7 +68,7 @@ public final class Topics {
 
     /** Returns a view that makes changes for a client, see {@link Controller#onBehalfOf}. */
     public Topics onBehalfOf(Caller caller) {
-        return new Topics(controller.onBehalfOf(caller), config, image, creationsInProgress);
+        return new Topics(controller.onBehalfOf(caller), config, image, creationsInProgress, memory, caller.owner());
     }
 
     /**
@@ -113,7 +120,20 @@ public final class Topics {
                 specifiedReplicationFactor(request),
                 configs,
                 request.assignments());
-        return controller.createTopic(complete, validateOnly);
+        return memory.changeTopic(
+                request.name(), owner, growthBy(complete), () -> controller.createTopic(complete, validateOnly));
+    }
+
+    /** Returns 0 for an existing topic, because clients expect TOPIC_ALREADY_EXISTS then. */
+    private long growthBy(NewTopic topic) {
+        if (image.get().topic(topic.name()) != null) {
+            return 0;
+        }
+        List<List<Integer>> brokers =
+                topic.assignments().stream().map(PartitionReplicas::brokers).toList();
+        return MetadataSizes.TOPIC_BYTES
+                + MetadataSizes.ofNew(image.get(), topic.partitions(), replicationFactorOf(topic), brokers)
+                + MetadataSizes.of(topic.configs());
     }
 
     /** Returns the number of replicas that each partition would get by this request. */
@@ -181,23 +201,22 @@ public final class Topics {
 
     /** Applies changes to the settings of a topic, in their order. Other settings stay as they are. */
     public CompletableFuture<Outcome> alterConfigs(String name, List<ConfigChange> changes, boolean validateOnly) {
-        return controller.configureTopic(
-                name,
-                new ConfigUpdate(
-                        changes,
-                        now -> TopicConfig.of(config.current(), now)
-                                .with(changes)
-                                .overrides()),
-                validateOnly);
+        ConfigUpdate update = new ConfigUpdate(
+                changes, now -> TopicConfig.of(config.current(), now).with(changes).overrides());
+        long more = MetadataSizes.growthBy(configsOf(name), changes);
+        return memory.changeTopic(name, owner, more, () -> controller.configureTopic(name, update, validateOnly));
     }
 
     /** Replaces all settings of the topic by {@code configs}. */
     public CompletableFuture<Outcome> replaceConfigs(String name, Map<String, String> configs, boolean validateOnly) {
-        return controller.configureTopic(
-                name,
-                ConfigUpdate.replacement(
-                        () -> TopicConfig.of(config.current(), configs).overrides()),
-                validateOnly);
+        ConfigUpdate update = ConfigUpdate.replacement(() -> TopicConfig.of(config.current(), configs).overrides());
+        long more = MetadataSizes.of(configs) - MetadataSizes.of(configsOf(name));
+        return memory.changeTopic(name, owner, more, () -> controller.configureTopic(name, update, validateOnly));
+    }
+
+    private Map<String, String> configsOf(String name) {
+        TopicImage topic = image.get().topic(name);
+        return topic == null ? Map.of() : topic.configs();
     }
 
     /**
@@ -213,7 +232,14 @@ public final class Topics {
         if (topic != null && topic.isInternal() && image.get().isCluster()) {
             return CompletableFuture.completedFuture(cannotGrow(name));
         }
-        return controller.addPartitions(name, total, assignments, validateOnly);
+        // In a cluster, the topic may exist although this broker does not know it yet.
+        long added = (long) total - (topic == null ? 0 : topic.partitions());
+        if (added > MAX_NEW_PARTITIONS_PER_REQUEST && topic != null) {
+            return CompletableFuture.completedFuture(tooMany(added));
+        }
+        int factor = topic == null ? 1 : image.get().partition(topic, 0).replicas().size();
+        long more = MetadataSizes.ofNew(image.get(), added, factor, assignments == null ? List.of() : assignments);
+        return memory.changeTopic(name, owner, more, () -> controller.addPartitions(name, total, assignments, validateOnly));
     }
 
     static Outcome cannotGrow(String internalTopic) {

@@ -1,5 +1,7 @@
 package io.splashdam.broker.coordinator;
 
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.EndTransactionMarker;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe: each instance must be used by one thread only.
  */
 public final class CoordinatorBatches {
+    private static final String OWNER_HEADER = "owner";
+
     private final BatchBuilder builder = new BatchBuilder();
     private final BatchView batch = new BatchView();
     private final RecordCursor cursor = new RecordCursor();
@@ -57,9 +61,27 @@ public final class CoordinatorBatches {
         }
         builder.begin(ByteBuffer.allocate(bytes));
         for (CoordinatorRecord record : records) {
-            builder.append(wallMs, record.key(), record.value());
+            builder.append(wallMs, record.key(), record.value(), headersOf(record.owner()));
         }
         return builder.build();
+    }
+
+    private static List<RecordHeader> headersOf(Owner owner) {
+        return owner.isNone()
+                ? List.of()
+                : List.of(new RecordHeader(
+                        OWNER_HEADER,
+                        ByteBuffer.allocate(Long.BYTES).putLong(owner.id()).array()));
+    }
+
+    private static Owner ownerOf(RecordView record) {
+        for (RecordHeader header : record.headers()) {
+            byte[] id = header.value();
+            if (header.key().equals(OWNER_HEADER) && id != null && id.length == Long.BYTES) {
+                return Owner.stored(ByteBuffer.wrap(id).getLong());
+            }
+        }
+        return Owner.NONE;
     }
 
     /**
@@ -93,7 +115,7 @@ public final class CoordinatorBatches {
             RecordView record = cursor.record();
             byte[] key = record.keyCopy();
             if (key != null) {
-                CoordinatorRecord decoded = new CoordinatorRecord(key, record.valueCopy());
+                CoordinatorRecord decoded = new CoordinatorRecord(key, record.valueCopy(), ownerOf(record));
                 if (batch.isTransactional()) {
                     into.onPendingRecord(decoded, batch.producerId(), batch.producerEpoch());
                 } else {

@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator;
 
+import io.splashdam.broker.limit.Owner;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -7,14 +8,22 @@ import org.jspecify.annotations.Nullable;
  * Holds a record of an internal topic, with key and value already serialized. A null value is a tombstone, which
  * deletes the key.
  *
- * <p>Two records are equal if their bytes are equal, so that tests can compare logs.
+ * <p>Two records are equal if their keys and values are equal, so that tests can compare logs.
+ *
+ * @param owner the user for whom the record's state is counted. It is stored in a header, which Kafka ignores
  */
-public record CoordinatorRecord(byte[] key, byte @Nullable [] value) {
+public record CoordinatorRecord(byte[] key, byte @Nullable [] value, Owner owner) {
     /**
      * The maximum number of bytes that a record needs in a batch in addition to its key and value: three lengths, two
-     * deltas, the attributes and the header count.
+     * deltas, the attributes and the header count. The owner's 15 bytes fit in, because these fields are much shorter in
+     * a batch of a coordinator.
      */
     public static final int OVERHEAD_BYTES = 5 + 1 + 10 + 5 + 5 + 5 + 1;
+
+    /** Creates a record without an owner. */
+    public CoordinatorRecord(byte[] key, byte @Nullable [] value) {
+        this(key, value, Owner.NONE);
+    }
 
     /** Returns a record that deletes {@code key}. */
     public static CoordinatorRecord tombstone(byte[] key) {

@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator;
 
+import io.splashdam.broker.limit.Owner;
 /**
  * Defines the state machine of a coordinator for one partition of its internal topic. Pure: it uses no clock, file,
  * thread or logger.
@@ -24,6 +25,11 @@ public interface CoordinatorShard {
 
     /** Ends a producer's transaction in this partition. Does nothing if the producer has no open transaction. */
     default void replayEndMarker(long producerId, short epoch, boolean isCommit, ClockReading now) {}
+
+    /** Returns the owner that is stored with a record. Called after the record was decided and replayed. */
+    default Owner ownerOf(CoordinatorRecord record) {
+        return Owner.NONE;
+    }
 
     /**
      * Called when the shard is unloaded and receives no more calls. Another instance may be loaded for the same

@@ -214,7 +214,7 @@ final class ShardContext<S extends CoordinatorShard> {
         for (CoordinatorRecord record : decision.records()) {
             active.replayPending(record, transaction.producerId(), transaction.epoch(), now);
         }
-        append(decision.records(), transaction, (number, outcome) -> {});
+        append(owned(active, decision), transaction, (number, outcome) -> {});
     }
 
     /**
@@ -229,7 +229,7 @@ final class ShardContext<S extends CoordinatorShard> {
         atomic.write().onAccepted();
         PendingRequest<?> request = decision.completions().get(0).pendingRequest();
         append(
-                decision.records(),
+                owned(active, decision),
                 atomic,
                 (number, outcome) -> onAtomicOutcome(active, atomic, number, request, outcome));
     }
@@ -270,9 +270,19 @@ final class ShardContext<S extends CoordinatorShard> {
                 appendCollected();
             }
             active.replay(record, now);
-            collected.add(record);
+            collected.add(owned(active, record));
             collectedBytes += record.sizeBytes();
         }
+    }
+
+    private List<CoordinatorRecord> owned(S active, Decision decision) {
+        return decision.records().stream().map(record -> owned(active, record)).toList();
+    }
+
+    private CoordinatorRecord owned(S active, CoordinatorRecord record) {
+        return record.isTombstone()
+                ? record
+                : new CoordinatorRecord(record.key(), record.value(), active.ownerOf(record));
     }
 
     private void appendCollected() {

@@ -28,6 +28,9 @@ public final class LogAppender {
     /** For this long, written batches are sent from the page cache without being read first (ADR 75). */
     private static final long FRESH_MS = 1_000;
 
+    /** A producer snapshot is also written after this many producers have expired, so that no start loads them again. */
+    private static final int SNAPSHOT_INTERVAL_EXPIRED = 32;
+
     private static final Logger logger = LoggerFactory.getLogger(LogAppender.class);
 
     private final PartitionLog log;
@@ -38,6 +41,7 @@ public final class LogAppender {
     private final BatchView view = new BatchView();
     private ProducerStates producers;
     private int snapshotPosition;
+    private int expiredSinceSnapshot;
     private long unforcedMessages;
     private volatile Fresh fresh = new Fresh(Long.MAX_VALUE, 0);
 
@@ -155,7 +159,9 @@ public final class LogAppender {
         staged.clear(log.end().offset());
         noteWritten(before.offset(), nowMs);
         services.noteDirty(log);
-        writeProducerSnapshotIfDue();
+        if (log.end().position() - snapshotPosition >= SNAPSHOT_INTERVAL_BYTES) {
+            writeProducerSnapshot();
+        }
         return new WrittenBatches(
                 log,
                 before.offset(),
@@ -265,17 +271,25 @@ public final class LogAppender {
         services.noteDirty(log);
     }
 
-    /**
-     * Writes a producer snapshot if enough has been written since the last one. A failure is only logged, because the
-     * batches are already in the log: the next start has to read more of it.
-     */
-    private void writeProducerSnapshotIfDue() {
-        if (log.end().position() - snapshotPosition < SNAPSHOT_INTERVAL_BYTES) {
-            return;
+    /** Removes the producers that have been idle for too long. No batches may be staged. */
+    public void expireProducers(long nowMs, long expirationMs) {
+        int before = producers.producerCount();
+        producers.expire(nowMs, expirationMs);
+        expiredSinceSnapshot += before - producers.producerCount();
+        if (expiredSinceSnapshot >= SNAPSHOT_INTERVAL_EXPIRED) {
+            writeProducerSnapshot();
         }
+    }
+
+    /**
+     * Writes a producer snapshot at the log end. A failure is only logged, because the batches are already in the log:
+     * the next start has to read more of it.
+     */
+    private void writeProducerSnapshot() {
         snapshotPosition = log.end().position();
+        expiredSinceSnapshot = 0;
         try {
-            producerSnapshots.write(producers, log.end().offset(), false);
+            producerSnapshots.write(producers, log.end().offset(), snapshotPosition == 0);
             flusher.markNewNames();
         } catch (IOException e) {
             logger.warn(
@@ -318,6 +332,7 @@ public final class LogAppender {
     }
 
     void setProducers(ProducerStates restored) {
+        restored.replace(producers);
         producers = restored;
     }
 }

@@ -91,10 +91,6 @@ public final class GroupMetrics implements GroupListener, MetricSource {
         }
         page.bound(
                 "group.coordinator.pending.max.bytes", monitored.groups().pendingBytes(), monitored.pendingMaxBytes());
-        page.bound(
-                "group.coordinator.members.max.bytes",
-                monitored.groups().membersBytes(),
-                monitored.groups().membersMaxBytes());
         page.counter(
                         "splashdam_group_broken_rules_total",
                         "Partitions of the group coordinator that were reloaded after an internal error.")

@@ -1,5 +1,6 @@
 package io.splashdam.broker.observe;
 
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -14,6 +15,7 @@ import java.util.Map;
  * </pre>
  */
 public final class MetricPage {
+    private static final int MAX_LABEL_CHARS = 255;
     private static final double NS_PER_MS = 1e6;
     private static final double NS_PER_SECOND = 1e9;
 
@@ -103,19 +105,19 @@ public final class MetricPage {
 
         /**
          * Adds a line for an individual topic, partition or group. Omits the line if the page already contains {@code
-         * metrics.max.series} such lines.
+         * metrics.max.series} such lines, or if a name is longer than any topic's.
          */
         public Family addDetail(long value, String... labels) {
-            return hasRoomForDetail() ? add(value, labels) : this;
+            return hasRoomForDetail(labels) ? add(value, labels) : this;
         }
 
         /** Adds a line like {@link #addDetail(long, String...)}. */
         public Family addDetail(double value, String... labels) {
-            return hasRoomForDetail() ? add(value, labels) : this;
+            return hasRoomForDetail(labels) ? add(value, labels) : this;
         }
 
-        private boolean hasRoomForDetail() {
-            if (details >= maxDetails) {
+        private boolean hasRoomForDetail(String... labels) {
+            if (details >= maxDetails || Arrays.stream(labels).anyMatch(label -> label.length() > MAX_LABEL_CHARS)) {
                 omitted++;
                 return false;
             }

@@ -1,5 +1,9 @@
 package io.splashdam.broker.partition;
 
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.limit.Budget;
+import java.util.HashMap;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.LogAppender;
 import io.splashdam.broker.log.PartitionLog;
@@ -38,7 +42,12 @@ public final class PartitionWriter {
     private final boolean isReplicated;
     private final BatchView view = new BatchView();
     private final Admission admission = new Admission();
-    private final UnknownProducers unknownProducers = new UnknownProducers();
+    private NewProducers newProducers = NewProducers.unlimited();
+    private Budget.Ledger ledger = newProducers.budget().newLedger();
+    private UnknownProducers unknownProducers = new UnknownProducers(ledger);
+
+    /** The owners of the producers whose first batches are staged, by producer id. */
+    private final Map<Long, Owner> stagedProducers = new HashMap<>();
 
     /** The epoch by producer id, of each producer with an open transaction. Written by the append thread. */
     private final Map<Long, Short> openTransactions = new ConcurrentHashMap<>();
@@ -56,13 +65,43 @@ public final class PartitionWriter {
         this.isReplicated = isReplicated;
     }
 
+    /** Counts and limits the producers of the partition. Must be called before the append thread uses it. */
+    void limitProducers(NewProducers limit) {
+        newProducers = limit;
+        ledger = limit.budget().newLedger();
+        unknownProducers = new UnknownProducers(ledger);
+        appender.producers().countIn(ledger);
+    }
+
+    /** Stops counting the producers, because the partition is replaced or deleted. May be called by any thread. */
+    void releaseProducers() {
+        ledger.close();
+    }
+
+    /**
+     * Returns whether the partition knows a producer or has room for it. A coordinator must ask before it writes,
+     * because {@link #admit} does not limit internal topics.
+     */
+    public boolean admitProducer(long producerId, Owner owner) {
+        return owner.isNone()
+                || appender.producers().contains(producerId)
+                || newProducers.budget().admit(owner, 1, partition);
+    }
+
+    /** Removes the producers that have written nothing for {@code producer.id.expiration.ms}. */
+    public void expireProducers(long nowMs, long expirationMs) {
+        unknownProducers.clear();
+        appender.expireProducers(nowMs, expirationMs);
+    }
+
     /**
      * Checks whether batches may be appended, and stages them if so.
      *
      * @param batches whole, validated batches of one producer
+     * @param client the user for whom a new producer is counted
      * @return the result, valid until the next call
      */
-    public Admission admit(ByteBuffer batches, AppendRule rule, long nowMs) {
+    public Admission admit(ByteBuffer batches, AppendRule rule, Owner client, long nowMs) {
         if (partition.isClosed() || partition.isLeader() == (rule == AppendRule.COPY)) {
             return admission.rejected(
                     partition.errorWhenClosed(), isReplicated ? Leadership.NOT_LEADER : "The topic has been deleted.");
@@ -75,10 +114,14 @@ public final class PartitionWriter {
         if (leadership != null && leadership.isUnderMinIsr() && rule.requiresAllReplicas()) {
             return admission.rejected(ErrorCode.NOT_ENOUGH_REPLICAS, leadership.describeUnderMinIsr());
         }
+        Owner newOwner = null;
         for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
             view.wrap(batches, at);
             if (view.hasProducerId()) {
-                SequenceCheck check = check(rule);
+                if (!appender.producers().contains(view.producerId())) {
+                    newOwner = view.isControl() ? NewProducers.MARKERS : client;
+                }
+                SequenceCheck check = newOwner == null ? check(rule) : checkNew(rule, newOwner);
                 if (check instanceof SequenceCheck.Duplicate duplicate) {
                     return admission.duplicate(duplicate.baseOffset(), logAppendTime(duplicate.timestampMs()));
                 }
@@ -88,7 +131,29 @@ public final class PartitionWriter {
             }
         }
         noteTransactions(batches);
-        return admission.staged(appender.stage(batches, partition.leaderEpoch(), nowMs), logAppendTime(nowMs));
+        long baseOffset = appender.stage(batches, partition.leaderEpoch(), nowMs);
+        if (newOwner != null) {
+            stagedProducers.put(view.producerId(), newOwner);
+            appender.producers().setOwner(view.producerId(), newOwner);
+        }
+        return admission.staged(baseOffset, logAppendTime(nowMs));
+    }
+
+    /** Checks the batch in {@link #view}, whose producer the partition does not know. */
+    private SequenceCheck checkNew(AppendRule rule, Owner owner) {
+        if (view.isControl() && !isReplicated) {
+            return NOTHING_TO_END;
+        }
+        SequenceCheck room = partition.topic().equals(ClusterImage.OFFSETS_TOPIC)
+                ? SequenceCheck.IN_SEQUENCE
+                : newProducers.check(partition, view.producerId(), owner);
+        if (room != SequenceCheck.IN_SEQUENCE) {
+            return room;
+        }
+        boolean mayStartAnywhere = !view.isControl() && (!view.isTransactional() || rule == AppendRule.VERIFIED);
+        return isReplicated && mayStartAnywhere
+                ? unknownProducers.check(view.producerId(), view.baseSequence(), owner)
+                : check(rule);
     }
 
     /** Checks the sequence number and transaction of the batch in {@link #view}. */
@@ -101,10 +166,6 @@ public final class PartitionWriter {
             }
             return producers.checkMarker(
                     view.producerId(), view.producerEpoch(), marker.coordinatorEpoch(), rule == AppendRule.MARKER_V2);
-        }
-        boolean mayStartAnywhere = !view.isTransactional() || rule == AppendRule.VERIFIED;
-        if (isReplicated && mayStartAnywhere && !producers.contains(view.producerId())) {
-            return unknownProducers.check(view.producerId(), view.baseSequence());
         }
         SequenceCheck check = producers.check(view, rule == AppendRule.VERIFIED_V2);
         boolean needsTransaction = view.isTransactional() && !rule.isVerified();
@@ -153,9 +214,14 @@ public final class PartitionWriter {
         try {
             WrittenBatches writtenBatches = appender.writeStaged(nowMs, isAtomic);
             stagedTransactions.forEach(this::take);
+            if (!stagedProducers.isEmpty()) {
+                // A roll of the segment has created their states again.
+                stagedProducers.forEach(appender.producers()::setOwner);
+            }
             return writtenBatches;
         } finally {
             stagedTransactions.clear();
+            stagedProducers.clear();
         }
     }
 
@@ -171,6 +237,7 @@ public final class PartitionWriter {
     public void discardStaged() {
         isMarkedForWrite = false;
         stagedTransactions.clear();
+        stagedProducers.clear();
         appender.discardStaged();
     }
 

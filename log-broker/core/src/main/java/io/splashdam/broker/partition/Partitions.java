@@ -12,6 +12,17 @@ import org.jspecify.annotations.Nullable;
 /** Holds the replicas that this node hosts. Changed by one thread at a time, read by any thread. */
 public final class Partitions {
     private final Map<UUID, Map<Integer, Partition>> byTopic = new ConcurrentHashMap<>();
+    private final NewProducers newProducers;
+
+    /** Creates an empty set whose partitions accept any number of producers. */
+    public Partitions() {
+        this(NewProducers.unlimited());
+    }
+
+    /** Creates an empty set whose partitions share a limit on producers. */
+    public Partitions(NewProducers newProducers) {
+        this.newProducers = newProducers;
+    }
 
     /** Returns a partition, or null if this node is not its leader. */
     public @Nullable Partition leader(UUID topicId, int partition) {
@@ -50,12 +61,17 @@ public final class Partitions {
 
     /** Adds a replica, or replaces its closed predecessor. */
     public void put(Partition replica) {
-        byTopic.computeIfAbsent(replica.topicId(), id -> new ConcurrentHashMap<>())
+        replica.writer().limitProducers(newProducers);
+        Partition predecessor = byTopic.computeIfAbsent(replica.topicId(), id -> new ConcurrentHashMap<>())
                 .put(replica.number(), replica);
+        if (predecessor != null) {
+            predecessor.writer().releaseProducers();
+        }
     }
 
     /** Removes a replica. The caller must close it. */
     public void remove(Partition replica) {
+        replica.writer().releaseProducers();
         byTopic.computeIfPresent(replica.topicId(), (id, replicas) -> {
             replicas.remove(replica.number());
             return replicas.isEmpty() ? null : replicas;

@@ -1,5 +1,6 @@
 package io.splashdam.broker.producer;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.Sequences;
 import java.util.Arrays;
@@ -15,6 +16,8 @@ final class ProducerEntry {
     static final long NO_TRANSACTION = -1L;
     static final int NO_COORDINATOR_EPOCH = -1;
     private static final int NO_BATCH = -1;
+    private static final int LONGS_PER_BATCH = 3;
+    private static final long[] NO_BATCHES = {};
 
     final long producerId;
     short epoch = BatchView.NO_PRODUCER_EPOCH;
@@ -22,15 +25,20 @@ final class ProducerEntry {
     long lastTimestampMs = -1L;
     long transactionFirstOffset = NO_TRANSACTION;
 
+    /** The user for whom this entry is counted. Only the leader that has admitted the producer knows it. */
+    Owner owner = Owner.NONE;
+
     /** The number of the append group for which a copy of this entry was saved. */
     int savedInGroup;
 
     private int newest = NO_BATCH;
     private int batches;
-    private final int[] lastSequences = new int[RETAINED_BATCHES];
-    private final int[] offsetDeltas = new int[RETAINED_BATCHES];
-    private final long[] lastOffsets = new long[RETAINED_BATCHES];
-    private final long[] timestampsMs = new long[RETAINED_BATCHES];
+
+    /**
+     * For each batch: its last sequence number and offset delta in one value, its last offset, and its timestamp. Grows
+     * with the second batch, because short-lived producers often write only one.
+     */
+    private long[] values = NO_BATCHES;
 
     ProducerEntry(long producerId) {
         this.producerId = producerId;
@@ -44,10 +52,8 @@ final class ProducerEntry {
         copy.transactionFirstOffset = transactionFirstOffset;
         copy.newest = newest;
         copy.batches = batches;
-        System.arraycopy(lastSequences, 0, copy.lastSequences, 0, RETAINED_BATCHES);
-        System.arraycopy(offsetDeltas, 0, copy.offsetDeltas, 0, RETAINED_BATCHES);
-        System.arraycopy(lastOffsets, 0, copy.lastOffsets, 0, RETAINED_BATCHES);
-        System.arraycopy(timestampsMs, 0, copy.timestampsMs, 0, RETAINED_BATCHES);
+        copy.values = values.clone();
+        copy.owner = owner;
         return copy;
     }
 
@@ -69,38 +75,38 @@ final class ProducerEntry {
     }
 
     int lastSequence(int slot) {
-        return lastSequences[slot];
+        return (int) (values[slot * LONGS_PER_BATCH] >> Integer.SIZE);
     }
 
     int firstSequence(int slot) {
-        return Sequences.minus(lastSequences[slot], offsetDeltas[slot]);
+        return Sequences.minus(lastSequence(slot), offsetDelta(slot));
     }
 
     int offsetDelta(int slot) {
-        return offsetDeltas[slot];
+        return (int) values[slot * LONGS_PER_BATCH];
     }
 
     long lastOffset(int slot) {
-        return lastOffsets[slot];
+        return values[slot * LONGS_PER_BATCH + 1];
     }
 
     long firstOffset(int slot) {
-        return lastOffsets[slot] - offsetDeltas[slot];
+        return lastOffset(slot) - offsetDelta(slot);
     }
 
     long timestampMs(int slot) {
-        return timestampsMs[slot];
+        return values[slot * LONGS_PER_BATCH + 2];
     }
 
     int lastSequence() {
-        return batches == 0 ? BatchView.NO_SEQUENCE : lastSequences[newest];
+        return batches == 0 ? BatchView.NO_SEQUENCE : lastSequence(newest);
     }
 
     /** Returns the index of the batch with exactly these sequence numbers, or -1. */
     int find(int firstSequence, int lastSequence) {
         for (int age = 0; age < batches; age++) {
             int slot = slot(age);
-            if (lastSequences[slot] == lastSequence && firstSequence(slot) == firstSequence) {
+            if (lastSequence(slot) == lastSequence && firstSequence(slot) == firstSequence) {
                 return slot;
             }
         }
@@ -122,10 +128,13 @@ final class ProducerEntry {
     void addBatch(int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {
         newest = (newest + 1) % RETAINED_BATCHES;
         batches = Math.min(batches + 1, RETAINED_BATCHES);
-        lastSequences[newest] = lastSequence;
-        lastOffsets[newest] = lastOffset;
-        offsetDeltas[newest] = offsetDelta;
-        timestampsMs[newest] = timestampMs;
+        int at = newest * LONGS_PER_BATCH;
+        if (at >= values.length) {
+            values = Arrays.copyOf(values, (at == 0 ? 1 : RETAINED_BATCHES) * LONGS_PER_BATCH);
+        }
+        values[at] = (long) lastSequence << Integer.SIZE | Integer.toUnsignedLong(offsetDelta);
+        values[at + 1] = lastOffset;
+        values[at + 2] = timestampMs;
     }
 
     private boolean sameBatches(ProducerEntry other) {
@@ -135,10 +144,10 @@ final class ProducerEntry {
         for (int age = 0; age < batches; age++) {
             int mine = slot(age);
             int theirs = other.slot(age);
-            if (lastSequences[mine] != other.lastSequences[theirs]
-                    || lastOffsets[mine] != other.lastOffsets[theirs]
-                    || offsetDeltas[mine] != other.offsetDeltas[theirs]
-                    || timestampsMs[mine] != other.timestampsMs[theirs]) {
+            if (lastSequence(mine) != other.lastSequence(theirs)
+                    || lastOffset(mine) != other.lastOffset(theirs)
+                    || offsetDelta(mine) != other.offsetDelta(theirs)
+                    || timestampMs(mine) != other.timestampMs(theirs)) {
                 return false;
             }
         }

@@ -2,7 +2,6 @@ package io.splashdam.broker.producer;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
@@ -34,8 +33,11 @@ final class ProducerSnapshot {
 
     static byte[] write(ProducerStates states) {
         ProducerEntry[] entries = states.sortedEntries();
-        int most = ENTRY_BYTES + Byte.BYTES + ProducerEntry.RETAINED_BATCHES * BATCH_BYTES;
-        ByteBuffer out = ByteBuffer.allocate(ENTRIES_AT + 2 * Integer.BYTES + entries.length * most);
+        int bytes = ENTRIES_AT + 2 * Integer.BYTES;
+        for (ProducerEntry entry : entries) {
+            bytes += ENTRY_BYTES + Byte.BYTES + entry.batches() * BATCH_BYTES;
+        }
+        ByteBuffer out = ByteBuffer.allocate(bytes);
         out.putShort(VERSION).putInt(0).putInt(entries.length);
         for (ProducerEntry entry : entries) {
             write(entry, out);
@@ -44,9 +46,7 @@ final class ProducerSnapshot {
         for (ProducerEntry entry : entries) {
             writeBatches(entry, out);
         }
-        byte[] snapshot = Arrays.copyOf(out.array(), out.position());
-        ByteBuffer.wrap(snapshot).putInt(CRC_AT, crc(snapshot));
-        return snapshot;
+        return out.putInt(CRC_AT, crc(out.array())).array();
     }
 
     private static void writeBatches(ProducerEntry entry, ByteBuffer out) {

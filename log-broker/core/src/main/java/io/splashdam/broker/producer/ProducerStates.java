@@ -1,5 +1,7 @@
 package io.splashdam.broker.producer;
 
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.producer.SequenceCheck.Duplicate;
 import io.splashdam.broker.producer.SequenceCheck.Rejected;
@@ -43,6 +45,27 @@ public final class ProducerStates {
     /** Returns the number of producers. */
     public int producerCount() {
         return producers.size();
+    }
+
+    /** Counts the producers in this ledger from now on. */
+    public void countIn(Budget.Ledger ledger) {
+        producers.countIn(ledger);
+    }
+
+    /** Takes over the ledger of the states that these replace, and the owners of the producers that both know. */
+    public void replace(ProducerStates former) {
+        former.producers.forEach(entry -> setOwner(entry.producerId, entry.owner));
+        Budget.Ledger ledger = former.producers.ledger();
+        former.producers.countIn(null);
+        producers.countIn(ledger);
+    }
+
+    /** Sets the user for whom a producer is counted, if the producer is known. */
+    public void setOwner(long producerId, Owner owner) {
+        ProducerEntry entry = producers.get(producerId);
+        if (entry != null && !entry.owner.equals(owner)) {
+            producers.setOwner(entry, owner);
+        }
     }
 
     /** Checks whether a client's batch may be appended. Its offsets are ignored, because they are not assigned yet. */

@@ -1,5 +1,7 @@
 package io.splashdam.broker.producer;
 
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.limit.Budget;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -10,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * (ProducerTableBenchmark). Uses open addressing and is at most half full. An empty table allocates nothing, since most
  * partitions of an idle broker have no producers.
  *
- * <p>Owned by the append thread.
+ * <p>Counts its entries in a ledger, if it has one. Owned by the append thread.
  */
 final class ProducerTable {
     private static final @Nullable ProducerEntry[] EMPTY = new ProducerEntry[0];
@@ -18,6 +20,30 @@ final class ProducerTable {
 
     private @Nullable ProducerEntry[] slots = EMPTY;
     private int size;
+    private Budget.@Nullable Ledger ledger;
+
+    /** Moves the count of all present and future entries to another ledger, or to none. */
+    void countIn(Budget.@Nullable Ledger next) {
+        forEach(entry -> count(entry, -1));
+        ledger = next;
+        forEach(entry -> count(entry, 1));
+    }
+
+    Budget.@Nullable Ledger ledger() {
+        return ledger;
+    }
+
+    private void count(@Nullable ProducerEntry entry, int sign) {
+        if (ledger != null && entry != null) {
+            ledger.add(entry.owner, sign);
+        }
+    }
+
+    void setOwner(ProducerEntry entry, Owner owner) {
+        count(entry, -1);
+        entry.owner = owner;
+        count(entry, 1);
+    }
 
     int size() {
         return size;
@@ -36,6 +62,8 @@ final class ProducerTable {
         if (slots[slot] == null) {
             size++;
         }
+        count(slots[slot], -1);
+        count(entry, 1);
         slots[slot] = entry;
     }
 
@@ -63,6 +91,7 @@ final class ProducerTable {
     }
 
     void clear() {
+        forEach(entry -> count(entry, -1));
         slots = EMPTY;
         size = 0;
     }

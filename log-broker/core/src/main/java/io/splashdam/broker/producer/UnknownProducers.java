@@ -1,5 +1,8 @@
 package io.splashdam.broker.producer;
 
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.limit.Budget;
+import org.jspecify.annotations.Nullable;
 import io.splashdam.broker.cluster.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,21 +25,41 @@ public final class UnknownProducers {
     /** The last ascending run of refused batches, by producer id; the oldest first. */
     private final Map<Long, Run> refused = new LinkedHashMap<>();
 
-    private record Run(int firstSequence, int lastSequence) {}
+    private final Budget.Ledger ledger;
+
+    private record Run(int firstSequence, int lastSequence, Owner owner) {}
+
+    /** Creates an empty list. Each producer in it counts in the ledger like one that the partition knows. */
+    public UnknownProducers(Budget.Ledger ledger) {
+        this.ledger = ledger;
+    }
 
     /** Checks a batch of a producer that has no batches in the partition. */
-    public SequenceCheck check(long producerId, int baseSequence) {
+    public SequenceCheck check(long producerId, int baseSequence, Owner owner) {
         Run run = refused.get(producerId);
         if (baseSequence <= 0 || (run != null && run.firstSequence() == baseSequence)) {
-            refused.remove(producerId);
+            release(refused.remove(producerId));
             return SequenceCheck.IN_SEQUENCE;
         }
         // The first batch of the previous run may never come again, if it was a delayed copy of an acknowledged one.
         int first = run != null && baseSequence > run.lastSequence() ? run.firstSequence() : baseSequence;
-        refused.put(producerId, new Run(first, baseSequence));
+        release(refused.put(producerId, new Run(first, baseSequence, owner)));
+        ledger.add(owner, 1);
         if (refused.size() > MAX_PRODUCERS) {
-            refused.remove(refused.keySet().iterator().next());
+            release(refused.remove(refused.keySet().iterator().next()));
         }
         return SEND_AGAIN;
+    }
+
+    /** Forgets all refused batches. A producer that is still retrying is refused once more. */
+    public void clear() {
+        refused.values().forEach(this::release);
+        refused.clear();
+    }
+
+    private void release(@Nullable Run run) {
+        if (run != null) {
+            ledger.add(run.owner(), -1);
+        }
     }
 }

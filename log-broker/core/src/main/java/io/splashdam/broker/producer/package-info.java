@@ -9,7 +9,7 @@
  *              └──► Rejected: a protocol error                 └─► snapshot: Kafka's .snapshot file
  * </pre>
  *
- * <p>The classes are pure and owned by the append thread. Each producer id needs about 300 bytes of heap.
+ * <p>The classes are pure and owned by the append thread. Each producer id needs 110 to 220 bytes of heap.
  *
  * <p>There is no method to truncate the state. Instead, clear it, load the last snapshot at or below the offset, and
  * append the batches that follow. As in Kafka, producers are removed only when they expire, not when the log start

@@ -1,5 +1,7 @@
 package io.splashdam.broker.quota;
 
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.cluster.security.QuotaEntity;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.QuotaConfig;
@@ -12,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks the quotas of users and client ids for all listeners of a broker. Thread-safe. */
 public final class ClientQuotas {
-    /** Longer client ids share the usage of their prefix, which limits the memory of the tables. */
-    private static final int MAX_CLIENT_ID_CHARS = 256;
-
     private final QuotaConfig config;
     private final Supplier<SecurityImage> image;
     private final LongSupplier clockMs;
@@ -44,7 +43,8 @@ public final class ClientQuotas {
                 Double limit = current.quotasOf(new QuotaEntity(userPart, clientPart, null))
                         .get(type.key());
                 if (limit != null) {
-                    String trackedId = clientId.substring(0, Math.min(clientId.length(), MAX_CLIENT_ID_CHARS));
+                    // A hash limits the memory of the tables.
+                    String trackedId = Long.toHexString(Owner.named(clientId).id());
                     var key = new QuotaEntity(
                             userPart == null ? null : user, clientPart == null ? null : trackedId, null);
                     return new Quota(type, limit, key, QuotaEntity.DEFAULT.equals(clientPart) ? user : key);
@@ -52,6 +52,17 @@ public final class ClientQuotas {
             }
         }
         return null;
+    }
+
+    /** Adds the number of clients whose usage is tracked, for the kind of quota that has most. */
+    public void writeTo(MetricPage page) {
+        int most = 0;
+        for (UsageTable table : tables.values()) {
+            synchronized (table) {
+                most = Math.max(most, table.size());
+            }
+        }
+        page.bound("quota clients", most, UsageTable.MAX_TRACKED);
     }
 
     private UsageTable newTable(QuotaType type) {

@@ -17,6 +17,10 @@ final class UsageTable {
         this.factory = factory;
     }
 
+    int size() {
+        return usages.size();
+    }
+
     /**
      * Returns the usage of a client.
      *

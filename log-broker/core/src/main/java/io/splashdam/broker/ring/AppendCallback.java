@@ -1,5 +1,6 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 
 /**
@@ -8,6 +9,11 @@ import io.splashdam.broker.cluster.ErrorCode;
  * from then on.
  */
 public interface AppendCallback {
+    /** Returns the user for whom the producer is counted, if the partition does not know it yet. */
+    default Owner owner() {
+        return Owner.NONE;
+    }
+
     /** Called on the append thread directly before the append. Any result but NONE rejects it with that error. */
     default ErrorCode checkPrecondition() {
         return ErrorCode.NONE;

@@ -1,5 +1,6 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.WrittenBatches;
 import io.splashdam.broker.log.directory.LogDirectory;
@@ -91,7 +92,7 @@ final class AppendStage {
             request.fail(unmet, "The batch conflicts with another request that was in progress. Send it again.");
             return;
         }
-        Admission admission = admit(partition, batches, rule);
+        Admission admission = admit(partition, batches, rule, request.owner());
         request.setResult(admission.baseOffset(), admission.logAppendTimeMs());
         if (rule.requiresAllReplicas()) {
             // A duplicate waits too, because the original may not be committed yet.
@@ -116,9 +117,9 @@ final class AppendStage {
         }
     }
 
-    private Admission admit(Partition partition, ByteBuffer batches, AppendRule rule) {
+    private Admission admit(Partition partition, ByteBuffer batches, AppendRule rule, Owner owner) {
         try {
-            return partition.writer().admit(batches, rule, nowMs);
+            return partition.writer().admit(batches, rule, owner, nowMs);
         } catch (RuntimeException e) {
             log.error("{}: appends were rejected because of an unexpected error", partition, e);
             Admission refused = Admission.unexpected(e);
@@ -257,7 +258,7 @@ final class AppendStage {
             if (batches.isTransaction()) {
                 bindToEntry(part);
             }
-            Admission admission = admit(part.partition(), part.batches(), part.rule());
+            Admission admission = admit(part.partition(), part.batches(), part.rule(), Owner.NONE);
             if (admission.status() != Admission.AdmissionStatus.STAGED) {
                 dropStaged();
                 reject(request, part.partition(), admission);

@@ -1,5 +1,6 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.partition.CommitCallback;
 import io.splashdam.broker.partition.Leadership;
@@ -79,6 +80,10 @@ abstract class RingRequest {
         void setResult(long newBaseOffset, long newLogAppendTimeMs) {
             baseOffset = newBaseOffset;
             logAppendTimeMs = newLogAppendTimeMs;
+        }
+
+        Owner owner() {
+            return reply.owner();
         }
 
         ErrorCode checkPrecondition() {

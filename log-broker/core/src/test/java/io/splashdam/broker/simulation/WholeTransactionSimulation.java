@@ -1,5 +1,7 @@
 package io.splashdam.broker.simulation;
 
+import io.splashdam.broker.limit.Budgets;
+import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.ShardLogs;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -516,7 +518,7 @@ final class WholeTransactionSimulation {
         DefectiveRing seenRing = new DefectiveRing(ring, defect);
         BrokerConfig settings = BrokerConfig.defaults();
         GroupCoordinator groups = new GroupCoordinator(
-                settings.group(), ShardPartitioner.of(2), 1_000_000, random, GroupListener.NONE, () -> image);
+                settings.group(), ShardPartitioner.of(2), 1_000_000, random, GroupListener.NONE, () -> image, Budgets.unlimited());
         TransactionCoordinator transactions = new TransactionCoordinator(
                 settings.transaction(),
                 ShardPartitioner.of(2),
@@ -524,7 +526,7 @@ final class WholeTransactionSimulation {
                 (markers, term) -> CompletableFuture.completedFuture(Set.of()),
                 () -> CompletableFuture.completedFuture(nextProducerId++),
                 () -> true,
-                TransactionListener.NONE);
+                TransactionListener.NONE, Budget.unlimited());
         for (int shard = 0; shard < 2; shard++) {
             groups.elect(shard, starts, ShardLogs.of(i -> partition(ClusterImage.OFFSETS_TOPIC, i), seenRing, clock()));
             transactions.elect(

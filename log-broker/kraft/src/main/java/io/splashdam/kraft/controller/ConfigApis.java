@@ -42,7 +42,7 @@ record ConfigApis(Controller controller, ControllerAccess access) {
         return controller
                 .legacyAlterConfigs(
                         request.context(),
-                        changes.accepted(access.permissionsOf(request)),
+                        changes.accepted(request, access.permissionsOf(request)),
                         given.validateOnly(),
                         request.isForwarded())
                 .thenApply(results -> {
@@ -76,7 +76,7 @@ record ConfigApis(Controller controller, ControllerAccess access) {
         return controller
                 .incrementalAlterConfigs(
                         request.context(),
-                        changes.accepted(access.permissionsOf(request)),
+                        changes.accepted(request, access.permissionsOf(request)),
                         given.validateOnly(),
                         request.isForwarded())
                 .thenApply(results -> {
@@ -125,11 +125,13 @@ record ConfigApis(Controller controller, ControllerAccess access) {
             }
         }
 
-        Map<ConfigResource, Map<String, T>> accepted(Permissions permissions) {
+        Map<ConfigResource, Map<String, T>> accepted(Request request, Permissions permissions) {
             for (ConfigResource resource : changes.keySet()) {
                 Errors error = authorize(permissions, resource);
                 if (error != Errors.NONE) {
                     rejected.put(resource, new ApiError(error));
+                } else if (DirectChanges.isRefused(request, permissions)) {
+                    rejected.put(resource, DirectChanges.REFUSED);
                 }
             }
             changes.keySet().removeAll(rejected.keySet());

@@ -39,6 +39,8 @@ record TopicCreation(Controller controller, ControllerAccess access) {
                 rejected.put(topic.name(), RESERVED);
             } else if (!permissions.authorizeClusterOrTopic(AclOperation.CREATE, topic.name())) {
                 rejected.putIfAbsent(topic.name(), ControllerAccess.TOPIC_REFUSED);
+            } else if (DirectChanges.isRefused(request, permissions)) {
+                rejected.putIfAbsent(topic.name(), DirectChanges.REFUSED);
             } else if (!rejected.containsKey(topic.name())) {
                 topic.configs().forEach(config -> config.setValue(ConfigApis.stored(config.name(), config.value())));
                 accepted.topics().add(topic.duplicate());
@@ -69,6 +71,8 @@ record TopicCreation(Controller controller, ControllerAccess access) {
         for (CreatePartitionsTopic topic : given.topics()) {
             if (!permissions.authorizeTopic(AclOperation.ALTER, topic.name())) {
                 rejected.putIfAbsent(topic.name(), ControllerAccess.TOPIC_REFUSED);
+            } else if (DirectChanges.isRefused(request, permissions)) {
+                rejected.putIfAbsent(topic.name(), DirectChanges.REFUSED);
             }
         }
         List<CreatePartitionsTopic> accepted = given.topics().stream()

@@ -3,7 +3,6 @@ package io.splashdam.kraft.formation;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ClusterConfig;
-import io.splashdam.broker.controller.LocalController;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
@@ -103,7 +102,7 @@ public final class SingleNodeConversion {
     }
 
     private void writeSnapshot(Broker single, NodeIdentity founder) throws IOException {
-        long nextProducerId = ((LocalController) single.controller()).firstUnreservedProducerId();
+        long nextProducerId = single.controller().producerIdsEnd();
         var records =
                 SingleNodeRecords.of(single.image(), single.config(), founder.requiredDirectoryId(), nextProducerId);
         // In a cluster, the offset is the epoch of the features. Clients ignore epochs below the highest that they have

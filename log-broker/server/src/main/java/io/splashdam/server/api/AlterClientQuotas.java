@@ -6,7 +6,7 @@ import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.QuotaChange;
 import io.splashdam.broker.cluster.security.QuotaEntity;
 import io.splashdam.broker.config.IpLiteral;
-import io.splashdam.broker.controller.Controller;
+import io.splashdam.broker.controller.LimitedSecurityChanges;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.quota.QuotaType;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires ALTER_CONFIGS on the cluster.
  */
-record AlterClientQuotas(Controller controller) implements RequestHandler<AlterClientQuotasRequestData> {
+record AlterClientQuotas(LimitedSecurityChanges changes) implements RequestHandler<AlterClientQuotasRequestData> {
     static final String ENTITY_RULE =
             "An entity consists of a user, a client-id, both of them, or an ip. Names must not be empty.";
 
@@ -74,9 +74,7 @@ record AlterClientQuotas(Controller controller) implements RequestHandler<AlterC
                 .with("entity", entity.parts())
                 .with("set", change.values())
                 .with("removed", change.removed());
-        return controller
-                .onBehalfOf(permissions.caller())
-                .security()
+        return changes.onBehalfOf(permissions.caller())
                 .alterQuotas(change, validateOnly)
                 .thenApply(outcome -> AuditEvents.record(permissions, event, validateOnly, outcome));
     }

@@ -5,7 +5,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.SaltedPassword;
 import io.splashdam.broker.cluster.security.ScramMechanism;
-import io.splashdam.broker.controller.Controller;
+import io.splashdam.broker.controller.LimitedSecurityChanges;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.SecurityChanges;
 import io.splashdam.broker.observe.EventLine;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires ALTER on the cluster.
  */
-record AlterUserScramCredentials(Controller controller)
+record AlterUserScramCredentials(LimitedSecurityChanges users)
         implements RequestHandler<AlterUserScramCredentialsRequestData> {
     private static final int MIN_ITERATIONS = 4_096;
     private static final int MAX_ITERATIONS = 16_384;
@@ -70,7 +70,7 @@ record AlterUserScramCredentials(Controller controller)
                     "The user is listed more than once. Send one request for each mechanism.");
         }
         ScramCredentialUpsertion upsertion = change.upsertion();
-        SecurityChanges security = controller.onBehalfOf(permissions.caller()).security();
+        SecurityChanges security = users.onBehalfOf(permissions.caller());
         EventLine event = EventLine.of(upsertion == null ? "password.deleted" : "password.set")
                 .with("user", change.user())
                 .with("mechanism", mechanism.saslName());

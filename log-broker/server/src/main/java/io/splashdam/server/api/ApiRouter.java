@@ -223,13 +223,13 @@ public final class ApiRouter implements FrameHandler {
         Controller controller = broker.controller();
         route(17, ApiMessage.class, new UnexpectedSasl());
         route(29, DescribeAclsRequestData.class, new DescribeAcls(images, authorizer));
-        route(30, CreateAclsRequestData.class, new CreateAcls(controller, authorizer));
+        route(30, CreateAclsRequestData.class, new CreateAcls(broker.securityChanges(), authorizer));
         route(31, DeleteAclsRequestData.class, new DeleteAcls(controller, authorizer));
         route(36, ApiMessage.class, new UnexpectedSasl());
         route(48, DescribeClientQuotasRequestData.class, new DescribeClientQuotas(images));
-        route(49, AlterClientQuotasRequestData.class, new AlterClientQuotas(controller));
+        route(49, AlterClientQuotasRequestData.class, new AlterClientQuotas(broker.securityChanges()));
         route(50, DescribeUserScramCredentialsRequestData.class, new DescribeUserScramCredentials(images));
-        route(51, AlterUserScramCredentialsRequestData.class, new AlterUserScramCredentials(controller));
+        route(51, AlterUserScramCredentialsRequestData.class, new AlterUserScramCredentials(broker.securityChanges()));
     }
 
     private void routeCluster(Broker broker) {

@@ -43,7 +43,7 @@ record ConsumerGroupHeartbeat(GroupCoordinator groups) implements RequestHandler
                         .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
             }
         }
-        return groups.consumerHeartbeat(
+        return groups.onBehalfOf(requestContext.permissions().owner()).consumerHeartbeat(
                         toCore(request, requestContext), requestContext.version() >= FIRST_WITH_CLIENTS_ID)
                 .thenApply(ConsumerGroupHeartbeat::toWire);
     }

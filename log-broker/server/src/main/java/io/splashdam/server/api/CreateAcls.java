@@ -7,7 +7,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
-import io.splashdam.broker.controller.Controller;
+import io.splashdam.broker.controller.LimitedSecurityChanges;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.SecurityChanges;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires ALTER on the cluster.
  */
-record CreateAcls(Controller controller, Authorizer authorizer) implements RequestHandler<CreateAclsRequestData> {
+record CreateAcls(LimitedSecurityChanges changes, Authorizer authorizer) implements RequestHandler<CreateAclsRequestData> {
     @Override
     public CompletionStage<? extends ApiMessage> handle(CreateAclsRequestData request, RequestContext requestContext) {
         Permissions permissions = requestContext.permissions();
@@ -57,7 +57,7 @@ record CreateAcls(Controller controller, Authorizer authorizer) implements Reque
         if (valid.isEmpty()) {
             return Futures.completed(response);
         }
-        SecurityChanges security = controller.onBehalfOf(permissions.caller()).security();
+        SecurityChanges security = changes.onBehalfOf(permissions.caller());
         return security.createAcls(valid).thenApply(outcomes -> {
             for (int i = 0; i < valid.size(); i++) {
                 AuditEvents.record(permissions, AuditEvents.ofAcl("acl.created", valid.get(i)), false, outcomes.get(i));

@@ -63,7 +63,7 @@ final class Fetch {
         FetchSessions.SessionLookup found = sessions.find(
                 decoded.request(),
                 clock.millis(),
-                requestContext.permissions().caller().principal());
+                requestContext.permissions().owner());
         if (!found.error().isNone()) {
             timedRequest.error(found.error());
             timedRequest.ended();

@@ -1,9 +1,10 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.TopicNames;
 import io.splashdam.server.wire.FetchRequest;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the fetch sessions of all clients of a broker, at most {@code max.incremental.fetch.session.cache.slots}. If
  * there is no free slot, the least recently used session is evicted, but only if it has not been used for some time.
- * Otherwise the client fetches without a session.
+ * Otherwise the client fetches without a session, as it does at {@code fetch.sessions.max.bytes}.
  *
  * <p>Synchronized, because a session may be continued on another connection, and so on another event loop, than the one
  * that created it.
@@ -21,26 +22,27 @@ public final class FetchSessions {
     /** A session that was used within this time is not evicted. */
     static final long MIN_EVICTION_MS = 120_000;
 
-    private static final int BYTES_PER_PARTITION = 200;
+    /** The estimated size of a partition in a session, without the name of its topic. */
+    private static final int PARTITION_BYTES = 240;
 
-    /** Maximum number of partitions of all sessions together. A session needs no permission, so they get an eighth of the heap at most. */
-    static final int MAX_PARTITIONS =
-            (int) Math.min(500_000, Runtime.getRuntime().maxMemory() / 8 / BYTES_PER_PARTITION);
+    /** The default number of slots. A session counts at least as this part of the budget, so no user gets all slots. */
+    private static final int SHARED_SLOTS = 1_000;
 
     private static final int FIRST_WITH_IDS = 13;
 
     private final int maxSessions;
     private final RandomGenerator random;
     private final Map<Integer, CachedSession> byId = new LinkedHashMap<>(16, 0.75f, true);
-    private int partitions;
+    private final Budget budget;
+    private final Budget.Ledger ledger;
 
     private static final class CachedSession {
         private final FetchSession session;
-        private final String owner;
+        private final Owner owner;
         private long usedMs;
-        private int countedPartitions;
+        private long countedBytes;
 
-        CachedSession(FetchSession session, String owner) {
+        CachedSession(FetchSession session, Owner owner) {
             this.owner = owner;
             this.session = session;
         }
@@ -52,7 +54,9 @@ public final class FetchSessions {
      * @param maxSessions maximum number of sessions
      * @param random generates the session ids; should be hard to predict
      */
-    public FetchSessions(int maxSessions, RandomGenerator random) {
+    public FetchSessions(int maxSessions, RandomGenerator random, Budget budget) {
+        this.budget = budget;
+        this.ledger = budget.newLedger();
         this.maxSessions = maxSessions;
         this.random = random;
     }
@@ -67,25 +71,25 @@ public final class FetchSessions {
     }
 
     /** Finds or creates the session of a request, and applies the request's changes to it. */
-    synchronized SessionLookup find(FetchRequest request, long nowMs, String principal) {
+    synchronized SessionLookup find(FetchRequest request, long nowMs, Owner owner) {
         int epoch = request.sessionEpoch();
         if (epoch != FetchSession.FIRST_EPOCH && epoch != FetchSession.FINAL_EPOCH) {
-            return continued(request, nowMs, principal);
+            return continued(request, nowMs, owner);
         }
-        if (owned(request.sessionId(), principal) != null) {
+        if (owned(request.sessionId(), owner) != null) {
             remove(request.sessionId());
         }
-        return epoch == FetchSession.FINAL_EPOCH ? SessionLookup.NO_SESSION : opened(request, nowMs, principal);
+        return epoch == FetchSession.FINAL_EPOCH ? SessionLookup.NO_SESSION : opened(request, nowMs, owner);
     }
 
     /** A user can neither continue nor end the session of another one. */
-    private @Nullable CachedSession owned(int id, String principal) {
+    private @Nullable CachedSession owned(int id, Owner owner) {
         CachedSession found = byId.get(id);
-        return found != null && found.owner.equals(principal) ? found : null;
+        return found != null && found.owner.equals(owner) ? found : null;
     }
 
-    private SessionLookup continued(FetchRequest request, long nowMs, String principal) {
-        CachedSession cachedSession = owned(request.sessionId(), principal);
+    private SessionLookup continued(FetchRequest request, long nowMs, Owner owner) {
+        CachedSession cachedSession = owned(request.sessionId(), owner);
         if (cachedSession == null) {
             return SessionLookup.refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
         }
@@ -98,11 +102,12 @@ public final class FetchSessions {
         }
         session.update(request, true);
         cachedSession.usedMs = nowMs;
-        count(cachedSession);
-        if (partitions > MAX_PARTITIONS || hasOverlongName(request)) {
+        long more = sizeBytes(session.size(), session.usesIds()) - cachedSession.countedBytes;
+        if (hasOverlongName(request) || !budget.admitGrowth(owner, more, "fetch session")) {
             remove(session.id());
             return SessionLookup.refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
         }
+        count(cachedSession, more);
         if (session.size() == 0) {
             remove(session.id());
             return SessionLookup.NO_SESSION;
@@ -110,16 +115,18 @@ public final class FetchSessions {
         return new SessionLookup(ErrorCode.NONE, session, true);
     }
 
-    private SessionLookup opened(FetchRequest request, long nowMs, String principal) {
-        if (hasOverlongName(request) || !evictFor(request.partitions().size(), nowMs)) {
+    private SessionLookup opened(FetchRequest request, long nowMs, Owner owner) {
+        evictUnused(nowMs);
+        long bytes = sizeBytes(request.partitions().size(), request.version() >= FIRST_WITH_IDS);
+        if (hasOverlongName(request) || byId.size() >= maxSessions || !budget.admit(owner, bytes, "fetch session")) {
             return SessionLookup.NO_SESSION;
         }
         CachedSession cachedSession =
-                new CachedSession(new FetchSession(freeId(), request.version() >= FIRST_WITH_IDS), principal);
+                new CachedSession(new FetchSession(freeId(), request.version() >= FIRST_WITH_IDS), owner);
         cachedSession.session.update(request, false);
         cachedSession.usedMs = nowMs;
         byId.put(cachedSession.session.id(), cachedSession);
-        count(cachedSession);
+        count(cachedSession, bytes);
         return new SessionLookup(ErrorCode.NONE, cachedSession.session, false);
     }
 
@@ -134,32 +141,31 @@ public final class FetchSessions {
         return false;
     }
 
-    private boolean evictFor(int forPartitions, long nowMs) {
-        Iterator<CachedSession> leastUsed = byId.values().iterator();
-        while (byId.size() >= maxSessions || partitions + forPartitions > MAX_PARTITIONS) {
-            if (!leastUsed.hasNext()) {
-                return false;
-            }
-            CachedSession oldest = leastUsed.next();
+    /** Removes unused sessions while the slots or half of the budget are taken. */
+    private void evictUnused(long nowMs) {
+        while (!byId.isEmpty() && (byId.size() >= maxSessions || budget.used() > budget.limit() / 2)) {
+            CachedSession oldest = byId.values().iterator().next();
             if (nowMs - oldest.usedMs < MIN_EVICTION_MS) {
-                return false;
+                return;
             }
-            leastUsed.remove();
-            partitions -= oldest.countedPartitions;
+            remove(oldest.session.id());
         }
-        return true;
     }
 
-    private void count(CachedSession cachedSession) {
-        partitions -= cachedSession.countedPartitions;
-        cachedSession.countedPartitions = cachedSession.session.size();
-        partitions += cachedSession.countedPartitions;
+    private long sizeBytes(int partitions, boolean usesIds) {
+        long bytes = (long) partitions * (PARTITION_BYTES + (usesIds ? 0 : TopicNames.MAX_LENGTH));
+        return Math.max(bytes, budget.limit() / Math.max(maxSessions, SHARED_SLOTS));
+    }
+
+    private void count(CachedSession cachedSession, long more) {
+        cachedSession.countedBytes += more;
+        ledger.add(cachedSession.owner, more);
     }
 
     synchronized void remove(int id) {
         CachedSession removed = byId.remove(id);
         if (removed != null) {
-            partitions -= removed.countedPartitions;
+            count(removed, -removed.countedBytes);
         }
     }
 

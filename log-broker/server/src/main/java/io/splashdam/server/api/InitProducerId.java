@@ -49,7 +49,7 @@ record InitProducerId(Controller controller, TransactionCoordinator transactions
             return Futures.completed(refused(ErrorCode.INVALID_REQUEST));
         }
         if (transactionalId != null) {
-            return transactional(transactionalId, request, requestContext.version());
+            return transactional(transactionalId, request, requestContext);
         }
         return controller.nextProducerId().handle((id, failure) -> {
             if (failure != null) {
@@ -61,11 +61,11 @@ record InitProducerId(Controller controller, TransactionCoordinator transactions
     }
 
     private CompletionStage<InitProducerIdResponseData> transactional(
-            String transactionalId, InitProducerIdRequestData request, short version) {
+            String transactionalId, InitProducerIdRequestData request, RequestContext requestContext) {
         InitProducerRequest requested = new InitProducerRequest(
-                transactionalId, request.transactionTimeoutMs(), request.producerId(), request.producerEpoch());
+                transactionalId, request.transactionTimeoutMs(), request.producerId(), request.producerEpoch(), requestContext.permissions().owner());
         return transactions.initProducer(requested).thenApply(result -> {
-            ErrorCode error = result.error() == ErrorCode.PRODUCER_FENCED && version < FIRST_WITH_FENCED
+            ErrorCode error = result.error() == ErrorCode.PRODUCER_FENCED && requestContext.version() < FIRST_WITH_FENCED
                     ? ErrorCode.INVALID_PRODUCER_EPOCH
                     : result.error();
             return new InitProducerIdResponseData()

@@ -102,7 +102,7 @@ final class Produce {
         }
         new ProduceInFlight(
                         connection, pendingResponse, frame, decoded, response, rows, transaction, ring, timedRequest)
-                .start(throttleMs);
+                .start(throttleMs, requestContext.permissions().owner());
     }
 
     private @Nullable ProducedTransaction transactionOf(

@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.routing.Verification;
 import io.splashdam.broker.partition.AppendRule;
@@ -61,6 +62,7 @@ final class ProduceInFlight {
 
     private final @Nullable ProducedTransaction transaction;
     private @Nullable Verification verification;
+    private Owner owner = Owner.NONE;
     private int throttleMs;
     private int nextRow;
     private boolean isPausing;
@@ -94,8 +96,9 @@ final class ProduceInFlight {
         this.unwritten = new AtomicInteger(rows.length + 1);
     }
 
-    /** Begins to append. The response will report this throttle time. */
-    void start(int reportedThrottleMs) {
+    /** Begins to append for a client. The response will report this throttle time. */
+    void start(int reportedThrottleMs, Owner client) {
+        owner = client;
         throttleMs = reportedThrottleMs;
         if (transaction == null || transaction.isOpenEverywhere(rows)) {
             submit();
@@ -229,6 +232,11 @@ final class ProduceInFlight {
         Row(Partition partition, int row) {
             this.partition = partition;
             this.row = row;
+        }
+
+        @Override
+        public Owner owner() {
+            return owner;
         }
 
         @Override

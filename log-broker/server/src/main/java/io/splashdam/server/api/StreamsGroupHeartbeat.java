@@ -53,7 +53,7 @@ record StreamsGroupHeartbeat(Supplier<ClusterImage> images, GroupCoordinator gro
             return Futures.completed(StreamsHeartbeatMessages.toWire(refusal, requestContext.version()));
         }
         RequestThrottle throttle = requestContext.throttle().forLaterMutations();
-        return groups.streamsHeartbeat(request).thenCompose(response -> {
+        return groups.onBehalfOf(requestContext.permissions().owner()).streamsHeartbeat(request).thenCompose(response -> {
             StreamsGroupHeartbeatResponseData wire =
                     StreamsHeartbeatMessages.toWire(response, requestContext.version());
             return response.missingTopics().isEmpty()

@@ -62,7 +62,7 @@ record TxnOffsetCommit(Supplier<ClusterImage> images, Topics topics, Transaction
         }
         return topics.findOrCreateOffsets()
                 .thenCompose(topic -> topic.isDone()
-                        ? commit(request, commits, requestContext.version())
+                        ? commit(request, commits, requestContext)
                         : Futures.completed(commits.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE)));
     }
 
@@ -109,7 +109,8 @@ record TxnOffsetCommit(Supplier<ClusterImage> images, Topics topics, Transaction
     }
 
     private CompletionStage<TxnOffsetCommitResponseData> commit(
-            TxnOffsetCommitRequestData request, Commits commits, short version) {
+            TxnOffsetCommitRequestData request, Commits commits, RequestContext requestContext) {
+        short version = requestContext.version();
         CommitRequest commit = new CommitRequest(
                 request.groupId(),
                 request.generationIdOrMemberEpoch(),
@@ -119,7 +120,7 @@ record TxnOffsetCommit(Supplier<ClusterImage> images, Topics topics, Transaction
                 commits.offsets());
         TransactionalWriter writer = new TransactionalWriter(
                 request.transactionalId(), request.producerId(), request.producerEpoch(), version >= FIRST_THAT_ADDS);
-        return verifier.commitOffsets(writer, commit).thenApply(committed -> response(commits, committed, version));
+        return verifier.commitOffsets(writer, commit, requestContext.permissions().owner()).thenApply(committed -> response(commits, committed, version));
     }
 
     private static TxnOffsetCommitResponseData response(Commits commits, CommitResponse committed, short version) {

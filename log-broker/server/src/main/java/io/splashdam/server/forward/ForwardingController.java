@@ -1,5 +1,6 @@
 package io.splashdam.server.forward;
 
+import java.util.function.LongSupplier;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -49,6 +50,7 @@ public final class ForwardingController implements Controller {
     private final TopicCreation creation;
     private final ConfigForwarding configs;
     private final Supplier<CompletableFuture<Long>> nextProducerId;
+    private final LongSupplier producerIdsEnd;
 
     /**
      * Creates the controller for a broker that has just registered.
@@ -60,13 +62,15 @@ public final class ForwardingController implements Controller {
     public ForwardingController(
             BiFunction<ByteBuffer, @Nullable Caller, CompletableFuture<ByteBuffer>> forward,
             Supplier<ClusterImage> published,
-            Supplier<CompletableFuture<Long>> nextProducerId) {
+            Supplier<CompletableFuture<Long>> nextProducerId,
+            LongSupplier producerIdsEnd) {
         this.forward = forward;
         this.client = new ControllerClient(request -> forward.apply(request, null));
         this.published = new PublishedImage(published);
         this.creation = new TopicCreation(client, this.published);
         this.configs = new ConfigForwarding(client, this.published);
         this.nextProducerId = nextProducerId;
+        this.producerIdsEnd = producerIdsEnd;
     }
 
     private ForwardingController(ForwardingController broker, Caller caller) {
@@ -76,6 +80,7 @@ public final class ForwardingController implements Controller {
         creation = broker.creation.through(client);
         configs = new ConfigForwarding(client, published);
         nextProducerId = broker.nextProducerId;
+        producerIdsEnd = broker.producerIdsEnd;
     }
 
     @Override
@@ -196,6 +201,11 @@ public final class ForwardingController implements Controller {
     @Override
     public CompletableFuture<Long> nextProducerId() {
         return nextProducerId.get();
+    }
+
+    @Override
+    public long producerIdsEnd() {
+        return producerIdsEnd.getAsLong();
     }
 
     private CompletableFuture<Outcome> withTopic(String name, boolean validateOnly, CompletableFuture<Outcome> change) {

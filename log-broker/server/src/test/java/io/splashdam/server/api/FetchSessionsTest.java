@@ -2,7 +2,8 @@ package io.splashdam.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.access.Caller;
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.server.wire.FetchRequest;
 import io.splashdam.server.wire.RequestedTopic;
@@ -19,9 +20,10 @@ import org.junit.jupiter.api.Test;
 /** Tests incremental fetch sessions (KIP-227). */
 class FetchSessionsTest {
     private static final short VERSION = 12;
+    private static final Owner ALICE = Owner.named("alice");
     private static final RequestedTopic TOPIC = RequestedTopic.named("t");
 
-    private final FetchSessions sessions = new FetchSessions(2, new Random(1));
+    private final FetchSessions sessions = new FetchSessions(2, new Random(1), Budget.unlimited());
 
     @Test
     void clientFetchesWithoutASessionIfTheCacheIsFull() {
@@ -34,16 +36,27 @@ class FetchSessionsTest {
     }
 
     @Test
+    void oneUserCannotTakeAllSlots() {
+        var shared = new FetchSessions(1_000, new Random(1), new Budget("limit", 10_000_000, refusal -> {}));
+        FetchRequest opening = request(0, 0, List.of(partition(0, 0)), List.of());
+        for (int i = 0; i < 1_000; i++) {
+            shared.find(opening, 0, ALICE);
+        }
+        assertThat(shared.size()).isEqualTo(750);
+        assertThat(shared.find(opening, 0, Owner.named("bob")).session()).isNotNull();
+    }
+
+    @Test
     void leastRecentlyUsedSessionIsEvicted() {
         FetchSession unused = open(0).session();
         FetchSession used = open(0).session();
-        sessions.find(request(used.id(), 1, List.of(), List.of()), FetchSessions.MIN_EVICTION_MS, Caller.ANONYMOUS);
+        sessions.find(request(used.id(), 1, List.of(), List.of()), FetchSessions.MIN_EVICTION_MS, ALICE);
 
         assertThat(open(FetchSessions.MIN_EVICTION_MS).session()).isNotNull();
-        assertThat(sessions.find(request(unused.id(), 1, List.of(), List.of()), 0, Caller.ANONYMOUS)
+        assertThat(sessions.find(request(unused.id(), 1, List.of(), List.of()), 0, ALICE)
                         .error())
                 .isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
-        assertThat(sessions.find(request(used.id(), 2, List.of(), List.of()), 0, Caller.ANONYMOUS)
+        assertThat(sessions.find(request(used.id(), 2, List.of(), List.of()), 0, ALICE)
                         .error())
                 .isEqualTo(ErrorCode.NONE);
     }
@@ -52,7 +65,7 @@ class FetchSessionsTest {
     void sessionWithoutPartitionsIsClosed() {
         FetchSession session = open(0).session();
         List<FetchRequest.ForgottenPartition> all = List.of(new FetchRequest.ForgottenPartition(TOPIC, 0));
-        assertThat(sessions.find(request(session.id(), 1, List.of(), all), 0, Caller.ANONYMOUS)
+        assertThat(sessions.find(request(session.id(), 1, List.of(), all), 0, ALICE)
                         .session())
                 .isNull();
         assertThat(sessions.size()).isZero();
@@ -93,7 +106,7 @@ class FetchSessionsTest {
                 }
             }
             FetchSessions.SessionLookup found =
-                    sessions.find(request(session.id(), epoch, wanted, forgotten), epoch, Caller.ANONYMOUS);
+                    sessions.find(request(session.id(), epoch, wanted, forgotten), epoch, ALICE);
             assertThat(found.isIncremental()).isTrue();
             Map<Integer, Long> held = new HashMap<>();
             found.session().wanted().forEach(each -> held.put(each.partition(), each.fetchOffset()));
@@ -102,7 +115,7 @@ class FetchSessionsTest {
     }
 
     private FetchSessions.SessionLookup open(long nowMs) {
-        return sessions.find(request(0, 0, List.of(partition(0, 0)), List.of()), nowMs, Caller.ANONYMOUS);
+        return sessions.find(request(0, 0, List.of(partition(0, 0)), List.of()), nowMs, ALICE);
     }
 
     private static FetchRequest.FetchPartition partition(int number, long offset) {

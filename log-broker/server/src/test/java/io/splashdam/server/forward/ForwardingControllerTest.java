@@ -2,6 +2,8 @@ package io.splashdam.server.forward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.limit.Budgets;
+import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -45,7 +47,7 @@ class ForwardingControllerTest {
     private final CompletableFuture<ByteBuffer> response = new CompletableFuture<>();
     private volatile ClusterImage image = cluster(3, 3);
     private final ForwardingController controller =
-            new ForwardingController((bytes, caller) -> receive(bytes), () -> image, CompletableFuture::new);
+            new ForwardingController((bytes, caller) -> receive(bytes), () -> image, CompletableFuture::new, () -> 0);
 
     @ParameterizedTest
     @CsvSource({"1, 1, 1", "2, 1, 2", "3, 3, 3", "4, 5, 3"})
@@ -122,7 +124,7 @@ class ForwardingControllerTest {
     }
 
     private Topics topics(Map<String, String> settings) {
-        return new Topics(controller, new DynamicBrokerConfig(BrokerConfig.of(settings)), () -> image);
+        return new Topics(controller, new DynamicBrokerConfig(BrokerConfig.of(settings)), () -> image, new MetadataMemory(Budgets.unlimited(), () -> image));
     }
 
     private CompletableFuture<ByteBuffer> receive(ByteBuffer request) {

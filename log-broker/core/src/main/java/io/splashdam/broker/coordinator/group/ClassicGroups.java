@@ -1,11 +1,12 @@
 package io.splashdam.broker.coordinator.group;
 
+import io.splashdam.broker.coordinator.WakeUps;
+import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.GroupConfig;
 import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.Decision;
 import io.splashdam.broker.coordinator.DecisionBuilder;
-import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.PendingRequest;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroupState;
@@ -14,7 +15,6 @@ import io.splashdam.broker.coordinator.group.classic.ClassicLeave;
 import io.splashdam.broker.coordinator.group.classic.ClassicMember;
 import io.splashdam.broker.coordinator.group.classic.ClassicRebalance;
 import io.splashdam.broker.coordinator.group.classic.ClassicSync;
-import io.splashdam.broker.coordinator.group.classic.ClassicTimers;
 import io.splashdam.broker.coordinator.group.classic.HeartbeatRequest;
 import io.splashdam.broker.coordinator.group.classic.JoinRequest;
 import io.splashdam.broker.coordinator.group.classic.JoinResponse;
@@ -23,10 +23,8 @@ import io.splashdam.broker.coordinator.group.classic.LeaveResponse;
 import io.splashdam.broker.coordinator.group.classic.SyncRequest;
 import io.splashdam.broker.coordinator.group.classic.SyncResponse;
 import io.splashdam.broker.coordinator.group.offset.GroupStore;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -34,16 +32,13 @@ import org.jspecify.annotations.Nullable;
 final class ClassicGroups {
     private final GroupConfig config;
     private final GroupStore store;
-    private final GroupMemory.ShardMemory memory;
+    private final KeyedLedger memory;
     private final ClassicRebalance classicRebalance;
     private final ClassicJoin classicJoin;
     private final ClassicSync classicSync;
     private final ClassicLeave classicLeave;
     private final Map<String, ClassicGroup> groups = new HashMap<>();
-    private final PriorityQueue<WakeUp> wakeUps = new PriorityQueue<>(Comparator.comparingLong(WakeUp::atMs));
-
-    /** A timer of a group. It is obsolete if the group's {@link ClassicTimers#wakeUpMs} has another value. */
-    private record WakeUp(long atMs, ClassicGroup group) {}
+    private final WakeUps wakeUps = new WakeUps();
 
     ClassicGroups(
             GroupConfig config,
@@ -51,7 +46,7 @@ final class ClassicGroups {
             GroupStore store,
             ClassicRebalance classicRebalance,
             RandomGenerator random,
-            GroupMemory.ShardMemory memory) {
+            KeyedLedger memory) {
         this.config = config;
         this.store = store;
         this.memory = memory;
@@ -80,6 +75,9 @@ final class ClassicGroups {
         boolean isOther = store.epochGroup(groupId) != null;
         if (group != null && group.isUnused() && (isOther || !store.contains(groupId))) {
             groups.remove(groupId);
+        }
+        if (!groups.containsKey(groupId)) {
+            wakeUps.remove(groupId);
         }
     }
 
@@ -177,37 +175,26 @@ final class ClassicGroups {
     }
 
     private void wakeUpBy(ClassicGroup group, long deadlineMs) {
-        if (deadlineMs < group.timers.wakeUpMs) {
-            group.timers.wakeUpMs = deadlineMs;
-            wakeUps.add(new WakeUp(deadlineMs, group));
-        }
+        wakeUps.scheduleBy(group.groupId(), deadlineMs);
     }
 
-    long nextDeadlineMs() {
-        WakeUp first = wakeUps.peek();
-        return first == null ? Long.MAX_VALUE : first.atMs();
+    WakeUps wakeUps() {
+        return wakeUps;
     }
 
     /** Handles up to {@code maxGroups} timers that are due. */
     void onTime(int maxGroups, DecisionBuilder decisionBuilder) {
         for (int i = 0; i < maxGroups; i++) {
-            WakeUp first = wakeUps.peek();
-            if (first == null || first.atMs() > decisionBuilder.nowMs()) {
+            String groupId = wakeUps.takeDue(decisionBuilder.nowMs());
+            if (groupId == null) {
                 break;
             }
-            wakeUps.poll();
-            wakeUp(first, decisionBuilder);
+            ClassicGroup group = groups.get(groupId);
+            if (group != null) {
+                classicRebalance.onTime(group, decisionBuilder);
+                schedule(group);
+                removeIfUnused(groupId);
+            }
         }
-    }
-
-    private void wakeUp(WakeUp due, DecisionBuilder decisionBuilder) {
-        ClassicGroup group = due.group();
-        if (group.timers.wakeUpMs != due.atMs() || groups.get(group.groupId()) != group) {
-            return;
-        }
-        group.timers.wakeUpMs = ClassicMember.NEVER;
-        classicRebalance.onTime(group, decisionBuilder);
-        schedule(group);
-        removeIfUnused(group.groupId());
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.group;
 
+import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
@@ -9,7 +10,6 @@ import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.DecisionBuilder;
 import io.splashdam.broker.coordinator.GroupListener;
-import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroupState;
 import io.splashdam.broker.coordinator.group.classic.ClassicRebalance;
@@ -67,7 +67,7 @@ final class ConsumerGroups {
     private final Migration migration;
     private final TimerQueue timers = new TimerQueue();
     private final Supplier<ClusterImage> images;
-    private final GroupMemory.ShardMemory memory;
+    private final KeyedLedger memory;
 
     ConsumerGroups(
             GroupConfig config,
@@ -78,7 +78,7 @@ final class ConsumerGroups {
             RandomGenerator random,
             GroupListener listener,
             Supplier<ClusterImage> images,
-            GroupMemory.ShardMemory memory) {
+            KeyedLedger memory) {
         this.memory = memory;
         this.config = config.consumer();
         this.maxDecisionBytes = maxDecisionBytes;
@@ -151,8 +151,8 @@ final class ConsumerGroups {
                 heartbeat.heartbeat(draft, request, groupTimers, image, times, decisionBuilder.now());
         if (response.error().isNone() && draft.sizeBytes() > maxDecisionBytes) {
             response = ConsumerHeartbeatResponse.failed(GroupError.TOO_LARGE);
-        } else if (response.error().isNone() && request.hasSubscription() && !hasCapacityFor(draft, classic)) {
-            response = ConsumerHeartbeatResponse.failed(GroupError.outOfMemory(memory.maxBytes()));
+        } else if (response.error().isNone() && !hasCapacityFor(draft, classic)) {
+            response = ConsumerHeartbeatResponse.failed(GroupError.outOfMemory(memory.budget()));
         }
         if (!response.error().isNone()) {
             groupTimers.resetMetadataCheck();
@@ -174,7 +174,7 @@ final class ConsumerGroups {
      */
     private boolean hasCapacityFor(GroupDraft draft, @Nullable ClassicGroup former) {
         long more = draft.group().sizeBytes() - draft.original().sizeBytes();
-        return memory.hasCapacityFor(more - (former == null ? 0 : former.sizeBytes()));
+        return memory.admit(draft.group().groupId(), more - (former == null ? 0 : former.sizeBytes()));
     }
 
     private static ConsumerHeartbeatResponse notFound(String groupId) {

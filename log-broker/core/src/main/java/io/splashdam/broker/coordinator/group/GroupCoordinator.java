@@ -1,5 +1,7 @@
 package io.splashdam.broker.coordinator.group;
 
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
@@ -64,9 +66,9 @@ public final class GroupCoordinator implements AutoCloseable {
 
     private final CoordinatorRuntime<GroupShard> runtime;
     private final ConsumerGroupConfig config;
-    private final GroupMemory memory;
     private final ShardPartitioner partitioner;
     private final GroupAdmin admin;
+    private final Owner owner;
     private @Nullable ShardThread thread;
 
     /**
@@ -82,29 +84,45 @@ public final class GroupCoordinator implements AutoCloseable {
             int maxBatchBytes,
             RandomGenerator random,
             GroupListener listener,
-            Supplier<ClusterImage> images) {
+            Supplier<ClusterImage> images,
+            Budgets budgets) {
         CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(
                 config.pendingMaxBytes(), maxBatchBytes, CoordinatorRuntimeConfig.RELOAD_BACKOFF_MS);
         this.config = config.consumer();
         this.partitioner = partitioner;
-        this.memory = new GroupMemory(config.membersMaxBytes());
+        this.owner = Owner.NONE;
         this.runtime = new CoordinatorRuntime<>(
                 limits,
-                () -> new GroupShard(config, limits.maxDecisionBytes(), random, listener, images, memory.forShard()));
+                () -> new GroupShard(config, limits.maxDecisionBytes(), random, listener, images, GroupMemory.of(budgets)));
         this.admin = new GroupAdmin(runtime, partitioner, this.config);
     }
 
-    /** Creates a coordinator for tests that inspect the shards. */
+    /** Creates a view of a runtime, also for tests that inspect the shards. */
     GroupCoordinator(
             CoordinatorRuntime<GroupShard> runtime,
             ShardPartitioner partitioner,
             ConsumerGroupConfig config,
-            GroupMemory memory) {
-        this.memory = memory;
+            Owner owner) {
+        this.owner = owner;
         this.runtime = runtime;
         this.partitioner = partitioner;
         this.config = config;
         this.admin = new GroupAdmin(runtime, partitioner, config);
+    }
+
+    /** Returns a view for the requests of a client. The groups and offsets that they create count for its owner. */
+    public GroupCoordinator onBehalfOf(Owner client) {
+        return new GroupCoordinator(runtime, partitioner, config, client);
+    }
+
+    private GroupShard claimMembers(GroupShard shard, String groupId) {
+        shard.memory().members().claim(groupId, owner);
+        return shard;
+    }
+
+    private GroupShard claimOffsets(GroupShard shard, String groupId) {
+        shard.memory().offsets().claim(groupId, owner);
+        return shard;
     }
 
     // ---- lifecycle
@@ -150,19 +168,6 @@ public final class GroupCoordinator implements AutoCloseable {
     }
 
     /**
-     * Returns the memory in bytes that the members of all groups need. {@code group.coordinator.members.max.bytes}
-     * limits it.
-     */
-    public long membersBytes() {
-        return memory.usedBytes();
-    }
-
-    /** Returns the value of {@code group.coordinator.members.max.bytes}. */
-    public long membersMaxBytes() {
-        return memory.maxBytes();
-    }
-
-    /**
      * Returns how often a shard threw an exception and was reloaded from the log. Any value other than 0 indicates a
      * bug.
      */
@@ -204,7 +209,7 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> shard.join(request, pendingRequest, now),
+                (shard, pendingRequest, now) -> claimMembers(shard, request.groupId()).join(request, pendingRequest, now),
                 error -> JoinResponse.failed(error, request.memberId()));
     }
 
@@ -232,7 +237,7 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> shard.sync(request, pendingRequest, now),
+                (shard, pendingRequest, now) -> claimMembers(shard, request.groupId()).sync(request, pendingRequest, now),
                 // The rebalance is lost with the former state, and clients do not expect the loading error here.
                 error -> SyncResponse.failed(
                         error == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS : error));
@@ -259,7 +264,7 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> shard.consumerHeartbeat(request, pendingRequest, now),
+                (shard, pendingRequest, now) -> claimMembers(shard, request.groupId()).consumerHeartbeat(request, pendingRequest, now),
                 error -> ConsumerHeartbeatResponse.failed(error, null));
     }
 
@@ -286,7 +291,7 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> shard.streamsHeartbeat(request, pendingRequest, now),
+                (shard, pendingRequest, now) -> claimMembers(shard, request.groupId()).streamsHeartbeat(request, pendingRequest, now),
                 error -> StreamsHeartbeatResponse.failed(error, null));
     }
 
@@ -326,7 +331,7 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> shard.commit(request, pendingRequest, now),
+                (shard, pendingRequest, now) -> claimOffsets(shard, request.groupId()).commit(request, pendingRequest, now),
                 error -> CommitResponse.failed(error, count));
     }
 
@@ -347,7 +352,7 @@ public final class GroupCoordinator implements AutoCloseable {
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) -> isStillOpen.getAsBoolean()
-                        ? shard.commitInTransaction(request, transaction, pendingRequest, now)
+                        ? claimOffsets(shard, request.groupId()).commitInTransaction(request, transaction, pendingRequest, now)
                         : Decision.respond(
                                 pendingRequest, CommitResponse.failed(ErrorCode.CONCURRENT_TRANSACTIONS, count)),
                 error -> CommitResponse.failed(error, count));
@@ -369,7 +374,7 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> shard.commitInTransaction(request, atomic, pendingRequest, now),
+                (shard, pendingRequest, now) -> claimOffsets(shard, request.groupId()).commitInTransaction(request, atomic, pendingRequest, now),
                 error -> CommitResponse.failed(error, count));
     }
 

@@ -1,5 +1,8 @@
 package io.splashdam.broker.coordinator.group;
 
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.limit.KeyedLedger;
+import io.splashdam.broker.coordinator.SchemaReader;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.GroupConfig;
@@ -59,7 +62,7 @@ public final class GroupShard implements CoordinatorShard {
     /** The maximum number of groups that one timer call handles, so that requests are not delayed. */
     private static final int MAX_GROUPS_PER_STEP = 256;
 
-    private final GroupMemory.ShardMemory memory;
+    private final GroupMemory memory;
     private final GroupStore store;
     private final Supplier<ClusterImage> images;
     private final OffsetCommitter offsetCommitter;
@@ -67,13 +70,14 @@ public final class GroupShard implements CoordinatorShard {
     private final ClassicGroups classics;
     private final ConsumerGroups consumers;
     private final StreamsGroups streams;
+    private boolean isLoaded;
 
     /**
      * Creates an empty shard.
      *
      * @param maxDecisionBytes the maximum size of the records of one decision, which must fit into one batch
      * @param images returns the current cluster metadata
-     * @param memory counts the memory that the members of this shard need
+     * @param memory counts the memory that the groups of this shard need
      */
     GroupShard(
             GroupConfig config,
@@ -81,19 +85,19 @@ public final class GroupShard implements CoordinatorShard {
             RandomGenerator random,
             GroupListener listener,
             Supplier<ClusterImage> images,
-            GroupMemory.ShardMemory memory) {
+            GroupMemory memory) {
         this.memory = memory;
         this.images = images;
         this.store = new GroupStore(memory);
         ClassicRebalance classicRebalance = new ClassicRebalance(config, listener);
-        this.classics = new ClassicGroups(config, maxDecisionBytes, store, classicRebalance, random, memory);
+        this.classics = new ClassicGroups(config, maxDecisionBytes, store, classicRebalance, random, memory.members());
         Map<String, ClassicGroup> groups = classics.byId();
-        this.offsetCommitter = new OffsetCommitter(config, maxDecisionBytes, classicRebalance);
+        this.offsetCommitter = new OffsetCommitter(config, maxDecisionBytes, classicRebalance, store, memory.offsets());
         this.expiry = new OffsetExpiry(config, listener);
         this.consumers = new ConsumerGroups(
-                config, maxDecisionBytes, store, groups, classicRebalance, random, listener, images, memory);
+                config, maxDecisionBytes, store, groups, classicRebalance, random, listener, images, memory.members());
         this.streams =
-                new StreamsGroups(config.streams(), maxDecisionBytes, store, groups, random, listener, images, memory);
+                new StreamsGroups(config.streams(), maxDecisionBytes, store, groups, random, listener, images, memory.members());
     }
 
     // ---- the log
@@ -104,6 +108,7 @@ public final class GroupShard implements CoordinatorShard {
         if (groupId == null) {
             return;
         }
+        restoreOwner(groupId, record);
         if (store.epochGroup(groupId) != null) {
             classics.removeIfUnused(groupId);
         } else if (store.contains(groupId)) {
@@ -116,9 +121,30 @@ public final class GroupShard implements CoordinatorShard {
     @Override
     public void replayPending(CoordinatorRecord record, long producerId, short epoch, ClockReading now) {
         String groupId = store.replayPending(record, producerId, epoch, now);
-        if (groupId != null && store.epochGroup(groupId) == null) {
+        if (groupId == null) {
+            return;
+        }
+        restoreOwner(groupId, record);
+        if (store.epochGroup(groupId) == null) {
             classics.getOrCreate(groupId);
         }
+    }
+
+    private void restoreOwner(String groupId, CoordinatorRecord record) {
+        if (!isLoaded) {
+            ledgerOf(new SchemaReader(record.key()).int16()).claim(groupId, record.owner());
+        }
+    }
+
+    @Override
+    public Owner ownerOf(CoordinatorRecord record) {
+        // The keys of all types begin with the group id.
+        SchemaReader key = new SchemaReader(record.key());
+        return ledgerOf(key.int16()).ownerOf(key.string());
+    }
+
+    private KeyedLedger ledgerOf(short keyVersion) {
+        return keyVersion <= OffsetCommitRecords.KEY_VERSION ? memory.offsets() : memory.members();
     }
 
     @Override
@@ -128,12 +154,14 @@ public final class GroupShard implements CoordinatorShard {
 
     @Override
     public void onUnloaded() {
-        memory.release();
+        memory.members().close();
+        memory.offsets().close();
     }
 
     @Override
     public Decision onLoaded(ClockReading now) {
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        isLoaded = true;
         classics.onLoaded(decisionBuilder);
         consumers.onLoaded(now);
         streams.onLoaded(now);
@@ -365,13 +393,15 @@ public final class GroupShard implements CoordinatorShard {
 
     @Override
     public long nextDeadlineMs() {
-        long nextMs = Math.min(classics.nextDeadlineMs(), expiry.nextCheckMs());
+        long nextMs = Math.min(classics.wakeUps().nextMs(), expiry.nextCheckMs());
         return Math.min(nextMs, Math.min(consumers.nextDeadlineMs(), streams.nextDeadlineMs()));
     }
 
     @Override
     public Decision onTime(ClockReading now) {
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        memory.members().forgetEmptied();
+        memory.offsets().forgetEmptied();
         classics.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         consumers.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         streams.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
@@ -381,10 +411,14 @@ public final class GroupShard implements CoordinatorShard {
         return decisionBuilder.decision();
     }
 
+    GroupMemory memory() {
+        return memory;
+    }
+
     // ---- for tests
 
-    GroupMemory.ShardMemory memory() {
-        return memory;
+    long wakeUpMs(ClassicGroup group) {
+        return classics.wakeUps().timeOf(group.groupId());
     }
 
     /** Returns the stored groups and offsets of this partition. */

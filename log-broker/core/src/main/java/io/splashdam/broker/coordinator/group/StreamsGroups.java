@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.group;
 
+import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.StreamsGroupConfig;
@@ -7,7 +8,6 @@ import io.splashdam.broker.config.StreamsGroupSettings;
 import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.DecisionBuilder;
 import io.splashdam.broker.coordinator.GroupListener;
-import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroupState;
 import io.splashdam.broker.coordinator.group.classic.GroupMetadataRecords;
@@ -46,7 +46,7 @@ final class StreamsGroups {
     private final RandomGenerator random;
     private final GroupListener listener;
     private final Supplier<ClusterImage> images;
-    private final GroupMemory.ShardMemory memory;
+    private final KeyedLedger memory;
 
     /** Like the timers, this map contains exactly the groups that have members. */
     private final Map<String, TransientState> states = new HashMap<>();
@@ -61,7 +61,7 @@ final class StreamsGroups {
             RandomGenerator random,
             GroupListener listener,
             Supplier<ClusterImage> images,
-            GroupMemory.ShardMemory memory) {
+            KeyedLedger memory) {
         this.config = config;
         this.maxDecisionBytes = maxDecisionBytes;
         this.store = store;
@@ -79,7 +79,7 @@ final class StreamsGroups {
                 String groupId = group.groupId();
                 StreamsGroupSettings settings =
                         StreamsGroupSettings.of(config, images.get().groupConfigs(groupId));
-                states.put(groupId, new TransientState(now.nowMs(), random, memory));
+                states.put(groupId, new TransientState(groupId, now.nowMs(), random, memory));
                 group.members()
                         .forEach(member -> StreamsHeartbeat.startTimers(member, timers.of(groupId), settings, now));
                 timers.schedule(groupId);
@@ -125,7 +125,7 @@ final class StreamsGroups {
         StreamsGroupSettings settings = StreamsGroupSettings.of(config, image.groupConfigs(groupId));
         TransientState state = states.get(groupId);
         if (state == null) {
-            state = new TransientState(decisionBuilder.nowMs() + settings.initialRebalanceDelayMs(), random, memory);
+            state = new TransientState(groupId, decisionBuilder.nowMs() + settings.initialRebalanceDelayMs(), random, memory);
         }
         StreamsDraft draft = new StreamsDraft(group);
         if (store.group(groupId) != null) {
@@ -134,7 +134,7 @@ final class StreamsGroups {
         StreamsHeartbeat heartbeat =
                 new StreamsHeartbeat(draft, request, state, settings, image, decisionBuilder.now());
         GroupError groupError = heartbeat.evaluate();
-        groupError = groupError == null ? checkLimits(draft, heartbeat.isLimited()) : groupError;
+        groupError = groupError == null ? checkLimits(draft) : groupError;
         if (groupError != null) {
             return StreamsHeartbeatResponse.failed(groupError);
         }
@@ -149,12 +149,12 @@ final class StreamsGroups {
         return response;
     }
 
-    private @Nullable GroupError checkLimits(StreamsDraft draft, boolean isLimited) {
+    private @Nullable GroupError checkLimits(StreamsDraft draft) {
         if (draft.sizeBytes() > maxDecisionBytes) {
             return GroupError.TOO_LARGE;
         }
         long more = draft.group().sizeBytes() - draft.original().sizeBytes();
-        return isLimited && !memory.hasCapacityFor(more) ? GroupError.outOfMemory(memory.maxBytes()) : null;
+        return !memory.admit(draft.group().groupId(), more) ? GroupError.outOfMemory(memory.budget()) : null;
     }
 
     private StreamsHeartbeatResponse leave(

@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.routing;
 
+import io.splashdam.broker.partition.NewProducers;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -57,13 +58,17 @@ public final class TransactionMarkers implements MarkerWriter {
 
     private CompletionStage<ErrorCode> passToGroups(Partition partition, TransactionWrite.EndMarker marker) {
         return ProducerCheck.inCluster(
-                        ring, partition, () -> check(partition.log().appender().producers(), marker))
+                        ring, partition, () -> check(partition, marker))
                 .thenCompose(error -> error.isNone()
                         ? groups.endTransaction(partition.number(), marker)
                         : CompletableFuture.completedFuture(error));
     }
 
-    private static ErrorCode check(ProducerStates producers, TransactionWrite.EndMarker marker) {
+    private static ErrorCode check(Partition partition, TransactionWrite.EndMarker marker) {
+        if (!partition.writer().admitProducer(marker.producerId(), NewProducers.MARKERS)) {
+            return ErrorCode.NOT_ENOUGH_REPLICAS;
+        }
+        ProducerStates producers = partition.log().appender().producers();
         SequenceCheck check = producers.checkMarker(
                 marker.producerId(), marker.epoch(), marker.coordinatorEpoch(), marker.isVersion2());
         return check instanceof SequenceCheck.Rejected rejected ? rejected.error() : ErrorCode.NONE;

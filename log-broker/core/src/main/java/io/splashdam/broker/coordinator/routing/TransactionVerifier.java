@@ -1,5 +1,7 @@
 package io.splashdam.broker.coordinator.routing;
 
+import io.splashdam.broker.limit.Owner;
+import java.util.function.Supplier;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
@@ -123,7 +125,7 @@ public final class TransactionVerifier {
     }
 
     /** Verifies the group's partition of {@code __consumer_offsets}, and commits offsets within the transaction. */
-    public CompletionStage<CommitResponse> commitOffsets(TransactionalWriter writer, CommitRequest request) {
+    public CompletionStage<CommitResponse> commitOffsets(TransactionalWriter writer, CommitRequest request, Owner owner) {
         Partition partition =
                 leaders.local(new TopicPartition(ClusterImage.OFFSETS_TOPIC, groups.partitionFor(request.groupId())));
         if (partition == null) {
@@ -131,21 +133,23 @@ public final class TransactionVerifier {
         }
         CompletableFuture<Verification> verified = new CompletableFuture<>();
         CompletionStage<CommitResponse> response =
-                verified.thenCompose(verification -> commitVerified(writer, request, partition, verification));
+                verified.thenCompose(verification -> commitVerified(writer, request, owner, partition, verification));
         verify(writer, Map.of(partition, BatchView.NO_SEQUENCE), verified::complete);
         return response;
     }
 
     private CompletionStage<CommitResponse> commitVerified(
-            TransactionalWriter writer, CommitRequest request, Partition partition, Verification verification) {
+            TransactionalWriter writer, CommitRequest request, Owner owner, Partition partition, Verification verification) {
         if (!verification.errorOf(partition).isNone()) {
             return failed(request, verification.errorOf(partition));
         }
         BooleanSupplier isStillOpen = () -> verification.isStillOpen(partition);
-        return ProducerCheck.inCluster(
-                        ring, partition, () -> verification.checkAppend(partition, BatchView.NO_SEQUENCE))
+        Supplier<ErrorCode> check = () -> partition.writer().admitProducer(writer.producerId(), owner)
+                ? verification.checkAppend(partition, BatchView.NO_SEQUENCE)
+                : ErrorCode.INVALID_COMMIT_OFFSET_SIZE;
+        return ProducerCheck.inCluster(ring, partition, check)
                 .thenCompose(error -> error.isNone()
-                        ? groups.commitOffsetsInTransaction(request, writer.producerId(), writer.epoch(), isStillOpen)
+                        ? groups.onBehalfOf(owner).commitOffsetsInTransaction(request, writer.producerId(), writer.epoch(), isStillOpen)
                         : failed(request, error));
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.transaction;
 
+import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.TransactionConfig;
@@ -69,7 +70,8 @@ public final class TransactionCoordinator implements AutoCloseable {
             MarkerSender markers,
             Supplier<? extends CompletionStage<Long>> producerIds,
             BooleanSupplier isVersion2,
-            TransactionListener listener) {
+            TransactionListener listener,
+            Budget budget) {
         this.config = config;
         this.partitioner = partitioner;
         this.markers = markers;
@@ -78,7 +80,7 @@ public final class TransactionCoordinator implements AutoCloseable {
                 config.pendingMaxBytes(), maxBatchBytes, CoordinatorRuntimeConfig.RELOAD_BACKOFF_MS);
         this.runtime = new CoordinatorRuntime<>(
                 limits,
-                () -> new TransactionShard(config, limits.maxDecisionBytes(), isVersion2, listener, embedded),
+                () -> new TransactionShard(config, limits.maxDecisionBytes(), isVersion2, listener, embedded, budget),
                 this::onEffect);
     }
 

@@ -38,11 +38,8 @@ final class TransactionEntry {
     /** The partitions whose markers are written again at {@link #retryAtMs}. */
     Set<TopicPartition> unmarked = Set.of();
 
-    /** When the shard checks this entry next. Never later than the entry's earliest deadline. */
-    long wakeUpMs = NEVER;
-
     /** Requests that wait until the previous transaction is complete, the oldest first. */
-    final Deque<Waiter> waiters = new ArrayDeque<>();
+    final Deque<Waiter> waiters = new ArrayDeque<>(0);
 
     record Waiter(AddPartitionsRequest request, PendingRequest<AddPartitionsResponse> pendingRequest, long untilMs) {}
 

@@ -1,5 +1,9 @@
 package io.splashdam.broker.coordinator.transaction;
 
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.limit.Budget;
+import java.util.Objects;
+import io.splashdam.broker.coordinator.WakeUps;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.TransactionConfig;
@@ -13,12 +17,10 @@ import io.splashdam.broker.coordinator.PendingRequest;
 import io.splashdam.broker.coordinator.transaction.TransactionEntry.Waiter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -50,12 +52,10 @@ final class TransactionShard implements CoordinatorShard {
     private final Map<String, EmbeddedProducer> embedded;
     private boolean isLoaded;
     private final Map<String, TransactionEntry> entries = new HashMap<>();
-    private final PriorityQueue<WakeUp> wakeUps = new PriorityQueue<>(Comparator.comparingLong(WakeUp::atMs));
+    private final WakeUps wakeUps = new WakeUps();
+    private final TransactionMemory memory;
     private final ArrayDeque<String> toExpire = new ArrayDeque<>();
     private long nextExpiryMs = Long.MAX_VALUE;
-
-    /** A timer of an entry. It is obsolete if the entry's {@link TransactionEntry#wakeUpMs} has another value. */
-    private record WakeUp(long atMs, TransactionEntry entry) {}
 
     /**
      * Creates an empty shard.
@@ -68,7 +68,9 @@ final class TransactionShard implements CoordinatorShard {
             int maxDecisionBytes,
             BooleanSupplier isVersion2,
             TransactionListener listener,
-            Map<String, EmbeddedProducer> embedded) {
+            Map<String, EmbeddedProducer> embedded,
+            Budget budget) {
+        this.memory = new TransactionMemory(budget);
         this.config = config;
         this.embedded = embedded;
         this.isVersion2 = isVersion2;
@@ -85,12 +87,17 @@ final class TransactionShard implements CoordinatorShard {
         if (transactionalId == null) {
             return;
         }
-        if (value == null) {
+        if (!isLoaded) {
+            memory.claim(transactionalId, record.owner());
+        }
+        Transaction stored = value == null ? null : TransactionRecords.read(value);
+        memory.update(transactionalId, stored);
+        if (stored == null) {
             entries.remove(transactionalId);
+            wakeUps.remove(transactionalId);
             updateEmbedded(transactionalId, null);
             return;
         }
-        Transaction stored = TransactionRecords.read(value);
         TransactionEntry known = entries.get(transactionalId);
         boolean isContinued = isLoaded && known != null && known.stored.state() == TransactionState.ONGOING;
         TransactionEntry entry = entries.computeIfAbsent(transactionalId, id -> new TransactionEntry(id, stored));
@@ -112,6 +119,16 @@ final class TransactionShard implements CoordinatorShard {
         if (producer != null) {
             producer.updateFrom(stored);
         }
+    }
+
+    @Override
+    public Owner ownerOf(CoordinatorRecord record) {
+        return memory.ownerOf(record);
+    }
+
+    @Override
+    public void onUnloaded() {
+        memory.close();
     }
 
     /** Writes the markers of all transactions whose outcome is decided, because some of them may be missing. */
@@ -142,6 +159,10 @@ final class TransactionShard implements CoordinatorShard {
             PendingRequest<ProducerIdResponse> pendingRequest,
             ClockReading now) {
         TransactionEntry entry = entries.get(request.transactionalId());
+        memory.claim(request.transactionalId(), request.owner());
+        if (entry == null && !memory.admitId(request.transactionalId())) {
+            return Decision.respond(pendingRequest, ProducerIdResponse.failed(ErrorCode.POLICY_VIOLATION));
+        }
         Transaction known = entry == null ? null : entry.stored;
         short lastEpoch = entry == null ? Transaction.NO_EPOCH : entry.lastEpoch;
         InitProducer.Result result =
@@ -254,11 +275,17 @@ final class TransactionShard implements CoordinatorShard {
             return Decision.respond(pendingRequest, AddPartitionsResponse.failed(error));
         }
         List<CoordinatorRecord> records = new ArrayList<>(1);
-        add(entry.stored, request, now, records);
-        return new Decision(records, List.of(new Completion<>(pendingRequest, responseFor(records))));
+        AddPartitionsResponse response = responseFor(request, add(entry.stored, request, now, records), records);
+        return new Decision(records, List.of(new Completion<>(pendingRequest, response)));
     }
 
-    private AddPartitionsResponse responseFor(List<CoordinatorRecord> records) {
+    /** Returns the response, and removes the record if the transaction exceeds a limit with the added partitions. */
+    private AddPartitionsResponse responseFor(
+            AddPartitionsRequest request, Transaction with, List<CoordinatorRecord> records) {
+        if (!records.isEmpty() && !memory.admit(request.transactionalId(), with)) {
+            records.clear();
+            return AddPartitionsResponse.failed(ErrorCode.POLICY_VIOLATION);
+        }
         boolean isTooLarge = records.removeIf(record -> record.sizeBytes() > maxDecisionBytes);
         return AddPartitionsResponse.failed(isTooLarge ? ErrorCode.INVALID_REQUEST : ErrorCode.NONE);
     }
@@ -353,7 +380,7 @@ final class TransactionShard implements CoordinatorShard {
             ErrorCode error = check(current, request.producerId(), request.epoch());
             List<CoordinatorRecord> added = new ArrayList<>(1);
             Transaction with = error.isNone() ? add(current, request, now, added) : current;
-            AddPartitionsResponse response = error.isNone() ? responseFor(added) : AddPartitionsResponse.failed(error);
+            AddPartitionsResponse response = error.isNone() ? responseFor(request, with, added) : AddPartitionsResponse.failed(error);
             current = response.error().isNone() ? with : current;
             records.addAll(added);
             completions.add(new Completion<>(waiter.pendingRequest(), response));
@@ -380,17 +407,12 @@ final class TransactionShard implements CoordinatorShard {
     // ---- timers
 
     private void schedule(TransactionEntry entry) {
-        long deadlineMs = entry.nextDeadlineMs();
-        if (deadlineMs < entry.wakeUpMs) {
-            entry.wakeUpMs = deadlineMs;
-            wakeUps.add(new WakeUp(deadlineMs, entry));
-        }
+        wakeUps.scheduleBy(entry.transactionalId, entry.nextDeadlineMs());
     }
 
     @Override
     public long nextDeadlineMs() {
-        WakeUp first = wakeUps.peek();
-        return Math.min(first == null ? Long.MAX_VALUE : first.atMs(), nextExpiryMs);
+        return Math.min(wakeUps.nextMs(), nextExpiryMs);
     }
 
     @Override
@@ -399,37 +421,24 @@ final class TransactionShard implements CoordinatorShard {
         List<Completion<?>> completions = new ArrayList<>();
         List<Effect> effects = new ArrayList<>();
         for (int i = 0; i < MAX_ENTRIES_PER_STEP; i++) {
-            TransactionEntry entry = nextDue(now);
-            if (entry == null) {
+            String transactionalId = wakeUps.takeDue(now.nowMs());
+            if (transactionalId == null) {
                 break;
             }
-            if (entry.wakeUpMs <= now.nowMs()) {
-                entry.wakeUpMs = TransactionEntry.NEVER;
-                failExpiredWaiters(entry, now, completions);
-                if (!hasTimedOut(entry, now)) {
-                    retryMarkers(entry, now, effects);
-                    schedule(entry);
-                } else {
-                    // The record is replayed after this step, which sets the next timer.
-                    fence(entry, now, records, effects);
-                }
+            TransactionEntry entry = Objects.requireNonNull(entries.get(transactionalId));
+            failExpiredWaiters(entry, now, completions);
+            if (!hasTimedOut(entry, now)) {
+                retryMarkers(entry, now, effects);
+                schedule(entry);
+            } else {
+                // The record is replayed after this step, which sets the next timer.
+                fence(entry, now, records, effects);
             }
         }
         if (nextExpiryMs <= now.nowMs()) {
             expire(now, records);
         }
         return new Decision(records, completions, effects, null);
-    }
-
-    private @Nullable TransactionEntry nextDue(ClockReading now) {
-        for (WakeUp first = wakeUps.peek(); first != null && first.atMs() <= now.nowMs(); first = wakeUps.peek()) {
-            wakeUps.poll();
-            TransactionEntry entry = first.entry();
-            if (entries.get(entry.transactionalId) == entry && entry.wakeUpMs == first.atMs()) {
-                return entry;
-            }
-        }
-        return null;
     }
 
     private static void failExpiredWaiters(TransactionEntry entry, ClockReading now, List<Completion<?>> completions) {

@@ -249,7 +249,7 @@ class ClassicProtocolTest {
     @Test
     void newMembersAreRejectedWhileTheMemoryLimitIsReached() {
         GroupCoordinatorFixture small =
-                new GroupCoordinatorFixture(GroupCoordinatorFixture.config(0, Integer.MAX_VALUE, 1_400), 1, 1);
+                GroupCoordinatorFixture.withMembersLimit(5_500);
         JoinResponse first = small.stableAlone("g");
         JoinResponse other = small.stableAlone("g2");
         assertThat(answer(small.sync("g2", other, other.memberId() + "=" + "a".repeat(1_000)))
@@ -259,11 +259,11 @@ class ClassicProtocolTest {
         JoinResponse refused = answer(small.join("g3", ""));
         assertThat(refused.error()).isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
         assertThat(small.heartbeat("g", first)).isEqualTo(ErrorCode.NONE);
-        assertThat(small.coordinator.membersBytes()).isLessThan(1_400);
+        assertThat(small.budgets.members().used()).isLessThan(5_500);
 
         // Neither member sends heartbeats.
         small.advance(GroupCoordinatorFixture.SESSION_TIMEOUT_MS + 1);
-        assertThat(small.coordinator.membersBytes()).isLessThan(300);
+        assertThat(small.budgets.members().used()).as("two empty groups").isLessThan(2_200);
         GroupCoordinatorFixture.Joining third = small.joinNew("g3");
         assertThat(answer(small.sync("g3", third.joined(), third.memberId() + "=" + "a".repeat(1_000)))
                         .error())

@@ -117,7 +117,6 @@ class ConsumerProtocolAgainstKafkaTest {
                     base.maxSize(),
                     base.initialRebalanceDelayMs(),
                     base.pendingMaxBytes(),
-                    base.membersMaxBytes(),
                     base.offsetMetadataMaxBytes(),
                     base.offsetsRetentionMs(),
                     base.offsetsRetentionCheckIntervalMs(),

@@ -2,6 +2,8 @@ package io.splashdam.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.limit.Budgets;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.BrokerConfig;
@@ -63,7 +65,7 @@ public final class GroupCoordinatorFixture {
     final int partitions;
     private final List<GroupShard> shards = new ArrayList<>();
     private final List<@Nullable GroupShard> live = new ArrayList<>();
-    final GroupMemory memory;
+    final Budgets budgets;
     long nowMs;
     long wallMs;
     boolean isCommitting = true;
@@ -73,12 +75,17 @@ public final class GroupCoordinatorFixture {
         this(config(0, Integer.MAX_VALUE), 1, 7);
     }
 
+    /** Creates a coordinator with one shard and these settings for its limits. */
+    public GroupCoordinatorFixture(Map<String, String> limits) {
+        this(config(0, Integer.MAX_VALUE), 1, 1, new MemoryShardLog(1), 1_000_000, 1_000_000, 1_800_000_000_000L, ClusterImage.empty("c", 1), limits);
+    }
+
     public GroupCoordinatorFixture(GroupConfig config, int partitions, long seed) {
         this(config, partitions, seed, new MemoryShardLog(partitions), 1_000_000);
     }
 
     GroupCoordinatorFixture(GroupConfig config, int partitions, long seed, MemoryShardLog log, int maxBatchBytes) {
-        this(config, partitions, seed, log, maxBatchBytes, 1_000_000, 1_800_000_000_000L, ClusterImage.empty("c", 1));
+        this(config, partitions, seed, log, maxBatchBytes, 1_000_000, 1_800_000_000_000L, ClusterImage.empty("c", 1), Map.of());
     }
 
     private GroupCoordinatorFixture(
@@ -89,7 +96,8 @@ public final class GroupCoordinatorFixture {
             int maxBatchBytes,
             long nowMs,
             long wallMs,
-            ClusterImage image) {
+            ClusterImage image,
+            Map<String, String> settings) {
         this.nowMs = nowMs;
         this.wallMs = wallMs;
         this.image = image;
@@ -98,7 +106,7 @@ public final class GroupCoordinatorFixture {
         this.log = log;
         live.addAll(Collections.nCopies(partitions, null));
         SplittableRandom random = new SplittableRandom(seed);
-        memory = new GroupMemory(config.membersMaxBytes());
+        budgets = BrokerConfig.of(settings).newBudgets(refusal -> {});
         CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(config.pendingMaxBytes(), maxBatchBytes, 1_000);
         coordinator = new GroupCoordinator(
                 new CoordinatorRuntime<>(limits, () -> {
@@ -108,31 +116,30 @@ public final class GroupCoordinatorFixture {
                             random,
                             GroupListener.NONE,
                             () -> this.image,
-                            memory.forShard());
+                            GroupMemory.of(budgets));
                     shards.add(shard);
                     return shard;
                 }),
                 ShardPartitioner.of(partitions),
                 config.consumer(),
-                memory);
+                Owner.NONE);
         for (int partition = 0; partition < partitions; partition++) {
             coordinator.elect(partition, 0, new Watched(log));
         }
         run();
     }
 
-    static GroupConfig config(int initialRebalanceDelayMs, int maxSize) {
-        return config(initialRebalanceDelayMs, maxSize, 64L << 20);
+    public static GroupCoordinatorFixture withMembersLimit(long bytes) {
+        return new GroupCoordinatorFixture(Map.of("group.coordinator.members.max.bytes", String.valueOf(bytes)));
     }
 
-    public static GroupConfig config(int initialRebalanceDelayMs, int maxSize, long membersMaxBytes) {
+    static GroupConfig config(int initialRebalanceDelayMs, int maxSize) {
         return new GroupConfig(
                 6_000,
                 1_800_000,
                 maxSize,
                 initialRebalanceDelayMs,
                 64L << 20,
-                membersMaxBytes,
                 4_096,
                 7L * 24 * 3_600_000,
                 600_000,
@@ -160,7 +167,7 @@ public final class GroupCoordinatorFixture {
 
     /** Restarts the broker with the same log. */
     public GroupCoordinatorFixture restarted() {
-        return new GroupCoordinatorFixture(config, partitions, nowMs, log, 1_000_000, nowMs, wallMs, image);
+        return new GroupCoordinatorFixture(config, partitions, nowMs, log, 1_000_000, nowMs, wallMs, image, Map.of());
     }
 
     // ---- time

@@ -156,9 +156,9 @@ final class GroupSimulation {
         check();
         long bytes = 0;
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            bytes += world.shard(partition).memory().bytes();
+            bytes += world.shard(partition).memory().members().total();
         }
-        assertThat(world.memory.usedBytes())
+        assertThat(world.budgets.members().used())
                 .as("bytes of members, over all loaded shards")
                 .isEqualTo(bytes);
     }
@@ -188,7 +188,7 @@ final class GroupSimulation {
                 MemoryCheck.check(shard);
             }
             for (ClassicGroup group : shard.groups().values()) {
-                checkGroupState(group);
+                checkGroupState(shard, group);
                 aStableGroupIsInTheLog(shard, group);
                 generationsGrow(group);
                 eachGenerationHasOneLeader(group);
@@ -204,7 +204,7 @@ final class GroupSimulation {
         assertThat(shard.store().contents()).isEqualTo(replayed.contents());
     }
 
-    private static void checkGroupState(ClassicGroup group) {
+    private static void checkGroupState(GroupShard shard, ClassicGroup group) {
         int awaiting = 0;
         for (ClassicMember classicMember : group.members()) {
             awaiting += classicMember.isAwaitingJoin() ? 1 : 0;
@@ -226,7 +226,7 @@ final class GroupSimulation {
             assertThat(group.member(group.leaderOrEmpty())).isNotNull();
             assertThat(group.isIn(ClassicGroupState.EMPTY)).isFalse();
         }
-        assertThat(group.timers.wakeUpMs)
+        assertThat(shard.wakeUpMs(group))
                 .as("no timer is missed")
                 .isLessThanOrEqualTo(ClassicRebalance.nextDeadlineMs(group));
     }

@@ -14,21 +14,22 @@ final class MemoryCheck {
     private MemoryCheck() {}
 
     static void check(GroupShard shard) {
-        long bytes = 0;
+        GroupMemory expected = GroupMemory.unlimited();
         for (ClassicGroup group : shard.groups().values()) {
+            long bytes = group.size() == 0 ? 0 : GroupMemory.bytesOf(group.protocolType());
             for (ClassicMember classicMember : group.members()) {
                 bytes += classicMember.sizeBytes();
             }
             for (String pending : group.pendingJoinDeadlinesMs().keySet()) {
-                bytes += GroupMemory.ELEMENT_BYTES + pending.length();
+                bytes += GroupMemory.ELEMENT_BYTES + GroupMemory.bytesOf(pending);
             }
             GroupStore.Stored stored = shard.store().group(group.groupId());
-            bytes += stored == null ? 0 : stored.sizeBytes();
+            expected.members().add(group.groupId(), bytes + (stored == null ? 0 : stored.sizeBytes()));
         }
         for (ConsumerGroup group : shard.store().consumerGroups()) {
-            bytes += anew(group).sizeBytes();
+            expected.members().add(group.groupId(), GroupMemory.ELEMENT_BYTES + anew(group).sizeBytes());
         }
-        assertThat(shard.memory().bytes()).as("bytes of members").isEqualTo(bytes);
+        assertThat(shard.memory().members().total()).as("bytes of members").isEqualTo(expected.members().total());
     }
 
     private static ConsumerGroup anew(ConsumerGroup group) {

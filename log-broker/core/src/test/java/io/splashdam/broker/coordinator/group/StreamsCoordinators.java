@@ -255,7 +255,7 @@ final class StreamsCoordinators {
         assertThat(this.<ErrorCode>ask(pending -> ours.delete(GROUP, pending, now())))
                 .isEqualTo(ErrorCode.NONE);
         assertThat(ours.store().contents()).isEmpty();
-        assertThat(ours.memory().bytes()).isZero();
+        assertThat(ours.memory().members().total()).isZero();
         KafkaGroupCoordinator.checkLoads(log);
     }
 }

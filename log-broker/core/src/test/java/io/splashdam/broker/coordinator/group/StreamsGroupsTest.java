@@ -69,7 +69,7 @@ class StreamsGroupsTest {
         world.advance(world.config.offsetsRetentionMs() + 2 * world.config.offsetsRetentionCheckIntervalMs());
 
         assertThat(world.shard().store().contents()).isEmpty();
-        assertThat(world.memory.usedBytes()).isZero();
+        assertThat(world.budgets.members().used()).isZero();
         KafkaGroupCoordinator.checkLoads(world.log.records(0));
     }
 
@@ -105,23 +105,23 @@ class StreamsGroupsTest {
 
     @Test
     void memberThatExceedsTheMemoryLimitIsRejected() {
-        var small = withTopics(new GroupCoordinatorFixture(GroupCoordinatorFixture.config(0, 9, 10_000), 1, 7));
+        var small = withTopics(GroupCoordinatorFixture.withMembersLimit(10_000));
 
         assertThat(send(small, request("a", 0, copies(1, "wide"), null, false)).error())
                 .isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
-        assertThat(small.memory.usedBytes()).isZero();
+        assertThat(small.budgets.members().used()).isZero();
         assertThat(send(small, request("a", 0, ONE, null, false)).error()).isEqualTo(ErrorCode.NONE);
     }
 
     @Test
     void delayedFirstAssignmentMustFitIntoTheMemoryLimit() {
-        var small = new GroupCoordinatorFixture(GroupCoordinatorFixture.config(0, 9, 10_000), 1, 7);
+        var small = GroupCoordinatorFixture.withMembersLimit(10_000);
         int epoch = send(small, request("a", 0, copies(1, "wide"), null, false)).memberEpoch();
         withTopics(small);
 
         assertThat(send(small, request("a", epoch, null, null, false)).error())
                 .isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
-        assertThat(small.memory.usedBytes()).isLessThan(10_000);
+        assertThat(small.budgets.members().used()).isLessThan(10_000);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.splashdam.broker.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.BrokerConfig;
@@ -57,7 +58,7 @@ final class TransactionSimulation {
                 this::write,
                 () -> CompletableFuture.completedFuture(nextProducerId++),
                 () -> isVersion2,
-                TransactionListener.NONE);
+                TransactionListener.NONE, Budget.unlimited());
         for (int partition = 0; partition < PARTITIONS; partition++) {
             coordinator.elect(partition, 0, log);
         }
@@ -144,7 +145,7 @@ final class TransactionSimulation {
                     1_000_000,
                     () -> isVersion2,
                     TransactionListener.NONE,
-                    Map.of());
+                    Map.of(), Budget.unlimited());
             for (CoordinatorRecord record : log.records(partition)) {
                 fresh.replay(record, now());
             }

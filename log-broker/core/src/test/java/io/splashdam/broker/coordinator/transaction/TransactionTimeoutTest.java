@@ -2,6 +2,7 @@ package io.splashdam.broker.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.BrokerConfig;
@@ -27,7 +28,7 @@ class TransactionTimeoutTest {
             (markers, term) -> CompletableFuture.completedFuture(Set.of()),
             () -> CompletableFuture.completedFuture(7L),
             () -> true,
-            TransactionListener.NONE);
+            TransactionListener.NONE, Budget.unlimited());
     private long nowMs = 1_000;
     private long wallMs = 1_000_000;
 

@@ -1,5 +1,6 @@
 package io.splashdam.broker.simulation.cluster;
 
+import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.Coordinators;
 import io.splashdam.broker.SimulatedReplication;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -68,7 +69,8 @@ final class SimulatedBroker {
                 clock,
                 time.random(),
                 () -> CompletableFuture.completedFuture(cluster.nextId()),
-                GroupListener.NONE);
+                GroupListener.NONE,
+                Budgets.unlimited());
         coordinators = Coordinators.ofCluster(components, peers);
         IsrChannel controller = cluster.observed(machine.session());
         replication = new SimulatedReplication(

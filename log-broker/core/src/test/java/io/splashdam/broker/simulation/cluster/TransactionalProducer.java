@@ -1,5 +1,6 @@
 package io.splashdam.broker.simulation.cluster;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -168,7 +169,7 @@ final class TransactionalProducer implements Client {
         CommitRequest request = OffsetCommitter.request(cluster, id, transaction.number);
         send(
                 offsetsShard(),
-                broker -> broker.coordinators.verifier().commitOffsets(transaction.writer, request),
+                broker -> broker.coordinators.verifier().commitOffsets(transaction.writer, request, Owner.NONE),
                 response -> response.errors().get(0),
                 done -> end(transaction));
     }

@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.group.classic;
 
+import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.DecisionBuilder;
 import io.splashdam.broker.coordinator.GroupMemory;
@@ -49,7 +50,7 @@ public final class ClassicGroup {
     /** The timers of this group; see {@link ClassicRebalance}. */
     public final ClassicTimers timers = new ClassicTimers();
 
-    private final GroupMemory.ShardMemory memory;
+    private final KeyedLedger memory;
     private long bytes;
 
     /**
@@ -57,7 +58,7 @@ public final class ClassicGroup {
      *
      * @param memory counts the memory that the members need
      */
-    public ClassicGroup(String groupId, GroupMemory.ShardMemory memory) {
+    public ClassicGroup(String groupId, KeyedLedger memory) {
         this.groupId = groupId;
         this.memory = memory;
     }
@@ -69,7 +70,7 @@ public final class ClassicGroup {
 
     private void count(long more) {
         bytes += more;
-        memory.add(more);
+        memory.add(groupId, more);
     }
 
     /** Releases the counted memory. Called when the group is removed. */
@@ -209,7 +210,7 @@ public final class ClassicGroup {
             leader = classicMember.memberId();
         }
         protocolSupport.count(classicMember, 1);
-        count(classicMember.sizeBytes());
+        count(classicMember.sizeBytes() + (members.size() == 1 ? GroupMemory.bytesOf(protocolType) : 0));
         removePendingJoin(classicMember.memberId());
     }
 
@@ -223,7 +224,7 @@ public final class ClassicGroup {
         completeSyncRequest(classicMember, SyncResponse.failed(error), decisionBuilder);
         members.remove(classicMember.memberId());
         protocolSupport.count(classicMember, -1);
-        count(-classicMember.sizeBytes());
+        count(-classicMember.sizeBytes() - (members.isEmpty() ? GroupMemory.bytesOf(protocolType) : 0));
         if (classicMember.groupInstanceId() != null) {
             staticMemberIds.remove(classicMember.groupInstanceId(), classicMember.memberId());
         }
@@ -271,7 +272,7 @@ public final class ClassicGroup {
 
     /** Returns the memory in bytes that a member id needs until the member joins. */
     private static long pendingBytes(String memberId) {
-        return GroupMemory.ELEMENT_BYTES + memberId.length();
+        return GroupMemory.ELEMENT_BYTES + GroupMemory.bytesOf(memberId);
     }
 
     /** Returns whether this member id was given to a client that has not yet joined with it. */

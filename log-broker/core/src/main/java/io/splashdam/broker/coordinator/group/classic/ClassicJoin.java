@@ -1,10 +1,10 @@
 package io.splashdam.broker.coordinator.group.classic;
 
+import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.GroupConfig;
 import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.DecisionBuilder;
-import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.PendingRequest;
 import java.util.List;
 import java.util.UUID;
@@ -26,7 +26,7 @@ public final class ClassicJoin {
     private final int maxRecordBytes;
     private final ClassicRebalance classicRebalance;
     private final RandomGenerator random;
-    private final GroupMemory.ShardMemory memory;
+    private final KeyedLedger memory;
 
     /** Creates the handler for one shard. New member ids are generated from {@code random}. */
     public ClassicJoin(
@@ -34,7 +34,7 @@ public final class ClassicJoin {
             int maxRecordBytes,
             ClassicRebalance classicRebalance,
             RandomGenerator random,
-            GroupMemory.ShardMemory memory) {
+            KeyedLedger memory) {
         this.memory = memory;
         this.config = config;
         this.maxRecordBytes = maxRecordBytes;
@@ -111,7 +111,7 @@ public final class ClassicJoin {
                 request.clientId(), request.clientHost(), request.groupInstanceId(), request.protocols());
         long more = bytes - (known == null ? 0 : known.sizeBytes());
         // The size counts twice, because the generation that is stored in the log contains the same data.
-        return memory.hasCapacityFor(2 * more);
+        return memory.admit(request.groupId(), 2 * more);
     }
 
     /** Removes a member that was rejected because the group is full. */

@@ -61,16 +61,16 @@ public final class ClassicMember {
 
     /** Returns the memory in bytes that the member needs; see {@link GroupMemory}. */
     public long sizeBytes() {
-        return sizeBytes(clientId, clientHost, groupInstanceId, protocols) + memberId.length() + assignment.length;
+        return sizeBytes(clientId, clientHost, groupInstanceId, protocols) + GroupMemory.bytesOf(memberId) + assignment.length;
     }
 
     /** Returns the estimated memory usage of a member with this metadata, without its assignment. */
     public static long sizeBytes(
             String clientId, String clientHost, @Nullable String groupInstanceId, List<MemberProtocol> protocols) {
-        long bytes = GroupMemory.MEMBER_BYTES + clientId.length() + clientHost.length();
-        bytes += groupInstanceId == null ? 0 : groupInstanceId.length();
+        long bytes = GroupMemory.MEMBER_BYTES + GroupMemory.bytesOf(clientId) + GroupMemory.bytesOf(clientHost);
+        bytes += GroupMemory.bytesOf(groupInstanceId);
         for (MemberProtocol protocol : protocols) {
-            bytes += GroupMemory.ELEMENT_BYTES + protocol.name().length() + protocol.metadata().length;
+            bytes += GroupMemory.ELEMENT_BYTES + GroupMemory.bytesOf(protocol.name()) + protocol.metadata().length;
         }
         return bytes;
     }

@@ -1,9 +1,9 @@
 package io.splashdam.broker.coordinator.group.classic;
 
+import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.DecisionBuilder;
-import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.PendingRequest;
 import io.splashdam.broker.coordinator.group.classic.SyncRequest.MemberAssignment;
 import java.util.HashMap;
@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClassicSync {
     private final int maxRecordBytes;
     private final ClassicRebalance classicRebalance;
-    private final GroupMemory.ShardMemory memory;
+    private final KeyedLedger memory;
 
     /** Creates the handler for one shard. */
-    public ClassicSync(int maxRecordBytes, ClassicRebalance classicRebalance, GroupMemory.ShardMemory memory) {
+    public ClassicSync(int maxRecordBytes, ClassicRebalance classicRebalance, KeyedLedger memory) {
         this.memory = memory;
         this.maxRecordBytes = maxRecordBytes;
         this.classicRebalance = classicRebalance;
@@ -123,7 +123,7 @@ public final class ClassicSync {
                     - classicMember.assignment().length;
         }
         // The size counts twice, because the generation that is stored in the log contains the same data.
-        return memory.hasCapacityFor(2 * more);
+        return memory.admit(group.groupId(), 2 * more);
     }
 
     private static SyncResponse assigned(ClassicGroup group, ClassicMember classicMember) {

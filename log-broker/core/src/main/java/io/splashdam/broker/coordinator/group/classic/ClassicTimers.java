@@ -24,7 +24,4 @@ public final class ClassicTimers {
 
     /** When members that have not sent SyncGroup are removed. */
     long syncDeadlineMs = ClassicMember.NEVER;
-
-    /** When the shard checks this group next. Never later than the group's earliest deadline. */
-    public long wakeUpMs = ClassicMember.NEVER;
 }

@@ -78,7 +78,7 @@ public final class ConsumerGroup implements EpochGroup {
         return groupId;
     }
 
-    /** Returns the memory in bytes that the members need; see {@link GroupMemory}. */
+    @Override
     public long sizeBytes() {
         return bytes;
     }
@@ -86,20 +86,20 @@ public final class ConsumerGroup implements EpochGroup {
     private static long sizeBytes(@Nullable ConsumerMember member) {
         return member == null
                 ? 0
-                : member.memberId().length()
+                : GroupMemory.bytesOf(member.memberId())
                         + member.subscription().sizeBytes()
                         + sizeBytes(member.current().assigned())
                         + sizeBytes(member.current().pendingRevocation());
     }
 
     /**
-     * Returns the memory for owned partitions. Each one is counted twice, because it is stored with the member and in
-     * {@link #owners}.
+     * Returns the memory for owned partitions. Most of it is counted with the target assignment, because the limit is
+     * checked when that is computed.
      */
     private static long sizeBytes(OwnedPartitions partitions) {
         long bytes = 0;
         for (SortedMap<Integer, Integer> topic : partitions.epochs().values()) {
-            bytes += GroupMemory.ELEMENT_BYTES * (1L + 2L * topic.size());
+            bytes += GroupMemory.ELEMENT_BYTES * (1L + topic.size());
         }
         return bytes;
     }
@@ -108,7 +108,7 @@ public final class ConsumerGroup implements EpochGroup {
         long bytes = 0;
         if (target != null) {
             for (SortedSet<Integer> topic : target.partitions().values()) {
-                bytes += GroupMemory.ELEMENT_BYTES * (1L + topic.size());
+                bytes += GroupMemory.ELEMENT_BYTES * (1L + 2L * topic.size());
             }
         }
         return bytes;
@@ -118,7 +118,7 @@ public final class ConsumerGroup implements EpochGroup {
         long bytes = 0;
         if (resolved != null) {
             for (String topic : resolved.topics()) {
-                bytes += GroupMemory.ELEMENT_BYTES + topic.length();
+                bytes += GroupMemory.ELEMENT_BYTES + GroupMemory.bytesOf(topic);
             }
         }
         return bytes;

@@ -48,11 +48,6 @@ public record ConsumerHeartbeatRequest(
         return rebalanceTimeoutMs != -1 && (topicNames != null || topicRegex != null) && owned != null;
     }
 
-    /** Returns whether the request contains topic names or a regular expression. */
-    public boolean hasSubscription() {
-        return topicNames != null || topicRegex != null;
-    }
-
     /** Returns the estimated memory usage of this request. */
     public int sizeBytes() {
         int bytes = RequestSize.BASE_BYTES + groupId.length() + memberId.length() + clientId.length();

@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
+import java.lang.ref.WeakReference;
 import java.util.List;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.ConsumerGroupConfig;
@@ -121,7 +122,7 @@ public final class ConsumerRebalance {
             }
         }
         if (isDue) {
-            timers.resolvedImage = image;
+            timers.resolvedImage = new WeakReference<>(image);
             timers.resolveNotBeforeMs =
                     now.nowMs() + (long) regexes.size() * image.topics().size();
         }
@@ -136,7 +137,7 @@ public final class ConsumerRebalance {
             GroupDraft draft, boolean hasChanged, String reason, ConsumerTimers timers, ClusterImage image) {
         ConsumerGroup group = draft.group();
         boolean isOtherAssignor = group != draft.original() && !assignor(group).equals(assignor(draft.original()));
-        if (!hasChanged && !isOtherAssignor && timers.checkedImage == image) {
+        if (!hasChanged && !isOtherAssignor && timers.checkedImage.get() == image) {
             return;
         }
         long hash = GroupTopics.metadataHash(group.topics(), image);
@@ -146,7 +147,7 @@ public final class ConsumerRebalance {
         if (group.hasPartitionMetadata()) {
             draft.append(ConsumerGroupRecords.partitionMetadataTombstone(group.groupId()));
         }
-        timers.checkedImage = image;
+        timers.checkedImage = new WeakReference<>(image);
     }
 
     /** Increases the group epoch. */

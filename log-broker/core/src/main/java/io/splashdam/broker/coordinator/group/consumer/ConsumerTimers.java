@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
+import java.lang.ref.WeakReference;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.coordinator.group.classic.ClassicMember;
 import java.util.ArrayList;
@@ -15,21 +16,19 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by its {@code GroupShard}.
  */
 public final class ConsumerTimers {
+    /** Images are only compared. The references are weak, so that idle groups do not keep a former image each. */
+    private static final WeakReference<ClusterImage> NO_IMAGE = new WeakReference<>(null);
+
     private final Map<String, Deadlines> members = new HashMap<>();
 
-    /** The metadata that was last checked for changes of the subscribed topics; null after the group was loaded. */
-    @Nullable
-    ClusterImage checkedImage;
+    /** The metadata that was last checked for changes of the subscribed topics; none after the group was loaded. */
+    WeakReference<ClusterImage> checkedImage = NO_IMAGE;
 
     /** The metadata that the regular expressions were last evaluated on. */
-    @Nullable
-    ClusterImage resolvedImage;
+    WeakReference<ClusterImage> resolvedImage = NO_IMAGE;
 
     /** The earliest time of the next evaluation. It limits the load if there are many topics and groups. */
     long resolveNotBeforeMs = Long.MIN_VALUE;
-
-    /** When the shard checks this group next. Never later than the group's earliest deadline. */
-    long wakeUpMs = ClassicMember.NEVER;
 
     /** The deadlines of one member. */
     private static final class Deadlines {
@@ -46,8 +45,8 @@ public final class ConsumerTimers {
 
     /** Requires a new check of the metadata. Called when the changes of the last check were discarded. */
     public void resetMetadataCheck() {
-        checkedImage = null;
-        resolvedImage = null;
+        checkedImage = NO_IMAGE;
+        resolvedImage = NO_IMAGE;
         resolveNotBeforeMs = Long.MIN_VALUE;
     }
 
@@ -157,6 +156,6 @@ public final class ConsumerTimers {
     /** Returns whether the regular expressions have to be evaluated again, because the topics may have changed. */
     @SuppressWarnings("ReferenceEquality")
     boolean isResolutionDue(ClusterImage image, long nowMs) {
-        return resolvedImage != image && nowMs >= resolveNotBeforeMs;
+        return resolvedImage.get() != image && nowMs >= resolveNotBeforeMs;
     }
 }

@@ -31,6 +31,9 @@ public interface EpochGroup {
     /** Returns the group id. */
     String groupId();
 
+    /** Returns the memory in bytes that the content of the group needs. */
+    long sizeBytes();
+
     /** Returns whether the group has no members. */
     boolean isEmpty();
 

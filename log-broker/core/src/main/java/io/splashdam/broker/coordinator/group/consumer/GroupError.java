@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
+import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.cluster.ErrorCode;
 
 /** Holds the error of a rejected request, with a message for the client. */
@@ -9,10 +10,7 @@ public record GroupError(ErrorCode error, String message) {
             new GroupError(ErrorCode.UNKNOWN_SERVER_ERROR, "The group is too large to be stored in one batch.");
 
     /** Returns the error for a request that exceeds {@code group.coordinator.members.max.bytes}. */
-    public static GroupError outOfMemory(long maxBytes) {
-        return new GroupError(
-                ErrorCode.GROUP_MAX_SIZE_REACHED,
-                "The members of all groups need more memory than group.coordinator.members.max.bytes allows ("
-                        + maxBytes + " bytes).");
+    public static GroupError outOfMemory(Budget budget) {
+        return new GroupError(ErrorCode.GROUP_MAX_SIZE_REACHED, budget.message());
     }
 }

@@ -67,9 +67,9 @@ public record MemberSubscription(
     long sizeBytes() {
         long bytes = ClassicMember.sizeBytes(
                 clientId, clientHost, instanceId, classic == null ? List.of() : classic.protocols());
-        bytes += (rackId == null ? 0 : rackId.length()) + regexOrEmpty().length();
+        bytes += GroupMemory.bytesOf(rackId) + GroupMemory.bytesOf(regexOrEmpty());
         for (String name : topicNames) {
-            bytes += GroupMemory.ELEMENT_BYTES + name.length();
+            bytes += GroupMemory.ELEMENT_BYTES + GroupMemory.bytesOf(name);
         }
         return bytes;
     }

@@ -1,11 +1,11 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
+import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
 import io.splashdam.broker.config.GroupConfig;
 import io.splashdam.broker.coordinator.CoordinatorRecord;
-import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.assignor.Assignment;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
 import io.splashdam.broker.coordinator.group.classic.ClassicMember;
@@ -140,7 +140,7 @@ public final class Migration {
     }
 
     /** Returns a stable classic group with the remaining members. Each member has its target assignment. */
-    public static ClassicGroup downgraded(ConsumerGroup remaining, ClusterImage image, GroupMemory.ShardMemory memory) {
+    public static ClassicGroup downgraded(ConsumerGroup remaining, ClusterImage image, KeyedLedger memory) {
         ClassicGroup group = new ClassicGroup(remaining.groupId(), memory);
         List<ClassicMember> members = new ArrayList<>();
         for (ConsumerMember each : remaining.members()) {

@@ -1,10 +1,8 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
-import io.splashdam.broker.coordinator.group.classic.ClassicMember;
-import java.util.Comparator;
+import io.splashdam.broker.coordinator.WakeUps;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
 /**
@@ -15,10 +13,7 @@ import java.util.function.Consumer;
  */
 public final class TimerQueue {
     private final Map<String, ConsumerTimers> timers = new HashMap<>();
-    private final PriorityQueue<WakeUp> wakeUps = new PriorityQueue<>(Comparator.comparingLong(WakeUp::atMs));
-
-    /** A timer of a group. It is obsolete if the group's {@link ConsumerTimers#wakeUpMs} has another value. */
-    private record WakeUp(long atMs, String groupId) {}
+    private final WakeUps wakeUps = new WakeUps();
 
     /** Returns the timers of a group. Creates them if the group has none. */
     public ConsumerTimers of(String groupId) {
@@ -28,6 +23,7 @@ public final class TimerQueue {
     /** Removes the timers of a group. */
     public void remove(String groupId) {
         timers.remove(groupId);
+        wakeUps.remove(groupId);
     }
 
     /** Schedules a check of the group at its earliest deadline. */
@@ -37,30 +33,24 @@ public final class TimerQueue {
 
     /** Schedules a check of the group at this time, unless an earlier one is scheduled. */
     public void wakeUpBy(String groupId, long deadlineMs) {
-        ConsumerTimers groupTimers = of(groupId);
-        if (deadlineMs < groupTimers.wakeUpMs) {
-            groupTimers.wakeUpMs = deadlineMs;
-            wakeUps.add(new WakeUp(deadlineMs, groupId));
-        }
+        wakeUps.scheduleBy(groupId, deadlineMs);
     }
 
     /** Returns the monotonic time of the next check. */
     public long nextDeadlineMs() {
-        WakeUp first = wakeUps.peek();
-        return first == null ? Long.MAX_VALUE : first.atMs();
+        return wakeUps.nextMs();
     }
 
     /** Passes the ids of up to {@code maxGroups} groups that are due to {@code check}, and schedules their next checks. */
     public void onTime(long nowMs, int maxGroups, Consumer<String> check) {
-        for (int i = 0; i < maxGroups && nextDeadlineMs() <= nowMs; i++) {
-            WakeUp due = wakeUps.remove();
-            ConsumerTimers groupTimers = timers.get(due.groupId());
-            if (groupTimers != null && groupTimers.wakeUpMs == due.atMs()) {
-                groupTimers.wakeUpMs = ClassicMember.NEVER;
-                check.accept(due.groupId());
-                if (timers.containsKey(due.groupId())) {
-                    schedule(due.groupId());
-                }
+        for (int i = 0; i < maxGroups; i++) {
+            String groupId = wakeUps.takeDue(nowMs);
+            if (groupId == null) {
+                break;
+            }
+            check.accept(groupId);
+            if (timers.containsKey(groupId)) {
+                schedule(groupId);
             }
         }
     }

@@ -30,6 +30,12 @@ import org.jspecify.annotations.Nullable;
  * does not depend on changes of the system time.
  */
 public final class GroupStore {
+    /** The estimated size of a committed offset without its metadata. */
+    private static final int OFFSET_BYTES = 224;
+
+    /** The estimated size of the map for the offsets of one topic, with the longest name. */
+    private static final int TOPIC_BYTES = 384;
+
     private final Map<String, Stored> groups = new HashMap<>();
     private final Map<String, ConsumerGroup> consumerGroups = new HashMap<>();
     private final Map<String, StreamsGroup> streamsGroups = new HashMap<>();
@@ -42,9 +48,9 @@ public final class GroupStore {
      */
     public record Stored(StoredGroup group, long sinceMs, int sizeBytes) {}
 
-    private final GroupMemory.ShardMemory memory;
+    private final GroupMemory memory;
 
-    private final PendingOffsets pending = new PendingOffsets();
+    private final PendingOffsets pending;
 
     /** The number of replayed offsets. It is used to find out which of two offsets is later in the log. */
     private long offsetsReplayed;
@@ -57,10 +63,11 @@ public final class GroupStore {
     /**
      * Creates an empty store.
      *
-     * @param memory counts the memory that the members need
+     * @param memory counts the memory that the groups need
      */
-    public GroupStore(GroupMemory.ShardMemory memory) {
+    public GroupStore(GroupMemory memory) {
         this.memory = memory;
+        this.pending = new PendingOffsets(memory.offsets());
     }
 
     /**
@@ -90,37 +97,31 @@ public final class GroupStore {
 
     private String replayStreamsGroup(short type, SchemaReader key, byte @Nullable [] value) {
         String groupId = key.string();
-        StreamsGroup group =
-                value == null ? streamsGroups.get(groupId) : streamsGroups.computeIfAbsent(groupId, StreamsGroup::new);
-        if (group == null) {
-            return groupId;
-        }
-        memory.add(-group.sizeBytes());
+        long before = sizeBytes(streamsGroups.get(groupId));
         if (StreamsGroupRecords.isGroupTombstone(type, value)) {
             streamsGroups.remove(groupId);
-        } else {
-            StreamsGroupRecords.replay(type, key, value, group);
-            memory.add(group.sizeBytes());
+        } else if (value != null || streamsGroups.containsKey(groupId)) {
+            StreamsGroupRecords.replay(type, key, value, streamsGroups.computeIfAbsent(groupId, StreamsGroup::new));
         }
+        memory.members().add(groupId, sizeBytes(streamsGroups.get(groupId)) - before);
         return groupId;
     }
 
     private String replayConsumerGroup(short type, SchemaReader key, byte @Nullable [] value) {
         String groupId = key.string();
+        long before = sizeBytes(consumerGroups.get(groupId));
         if (ConsumerGroupRecords.isGroupTombstone(type, value)) {
-            ConsumerGroup ended = consumerGroups.remove(groupId);
-            memory.add(ended == null ? 0 : -ended.sizeBytes());
-            return groupId;
+            consumerGroups.remove(groupId);
+        } else if (value != null || consumerGroups.containsKey(groupId)) {
+            ConsumerGroupRecords.replay(type, key, value, consumerGroups.computeIfAbsent(groupId, ConsumerGroup::new));
         }
-        ConsumerGroup group = value == null
-                ? consumerGroups.get(groupId)
-                : consumerGroups.computeIfAbsent(groupId, ConsumerGroup::new);
-        if (group != null) {
-            long before = group.sizeBytes();
-            ConsumerGroupRecords.replay(type, key, value, group);
-            memory.add(group.sizeBytes() - before);
-        }
+        memory.members().add(groupId, sizeBytes(consumerGroups.get(groupId)) - before);
         return groupId;
+    }
+
+    /** An empty group has a size too, so that its name is counted. */
+    private static long sizeBytes(@Nullable EpochGroup group) {
+        return group == null ? 0 : GroupMemory.ELEMENT_BYTES + group.sizeBytes();
     }
 
     private String replayOffset(OffsetCommitRecords.Key key, byte @Nullable [] value, ClockReading now) {
@@ -139,9 +140,25 @@ public final class GroupStore {
     }
 
     private void put(OffsetCommitRecords.Key key, StoredOffset offset) {
+        memory.offsets().add(key.group(), growthBy(key, offset.offset().metadata()));
         offsets.computeIfAbsent(key.group(), group -> new TreeMap<>())
                 .computeIfAbsent(key.topic(), topic -> new TreeMap<>())
                 .put(key.partition(), offset);
+    }
+
+    /** Returns the bytes that a commit with this metadata adds. */
+    long growthBy(OffsetCommitRecords.Key key, String metadata) {
+        SortedMap<Integer, StoredOffset> partitions = offsets(key.group()).get(key.topic());
+        if (partitions == null) {
+            return TOPIC_BYTES + offsetBytes(metadata);
+        }
+        StoredOffset former = partitions.get(key.partition());
+        return offsetBytes(metadata)
+                - (former == null ? 0 : offsetBytes(former.offset().metadata()));
+    }
+
+    private static long offsetBytes(String metadata) {
+        return OFFSET_BYTES + GroupMemory.bytesOf(metadata);
     }
 
     /**
@@ -195,8 +212,12 @@ public final class GroupStore {
         if (topics == null || partitions == null) {
             return;
         }
-        partitions.remove(key.partition());
+        StoredOffset removed = partitions.remove(key.partition());
+        if (removed != null) {
+            memory.offsets().add(key.group(), -offsetBytes(removed.offset().metadata()));
+        }
         if (partitions.isEmpty()) {
+            memory.offsets().add(key.group(), -TOPIC_BYTES);
             topics.remove(key.topic());
         }
         if (topics.isEmpty()) {
@@ -211,10 +232,11 @@ public final class GroupStore {
         } else {
             StoredGroup group = GroupMetadataRecords.readValue(value);
             long stateTimestampMs = group.stateTimestampMs() == -1 ? now.wallMs() : group.stateTimestampMs();
-            former = groups.put(groupId, new Stored(group, now.toMonotonicMs(stateTimestampMs), value.length));
-            memory.add(value.length);
+            int sizeBytes = value.length + group.members().size() * GroupMemory.MEMBER_BYTES / 2;
+            former = groups.put(groupId, new Stored(group, now.toMonotonicMs(stateTimestampMs), sizeBytes));
+            memory.members().add(groupId, sizeBytes);
         }
-        memory.add(former == null ? 0 : -former.sizeBytes());
+        memory.members().add(groupId, former == null ? 0 : -former.sizeBytes());
         return groupId;
     }
 

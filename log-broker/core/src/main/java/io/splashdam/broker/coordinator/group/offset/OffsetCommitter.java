@@ -1,5 +1,9 @@
 package io.splashdam.broker.coordinator.group.offset;
 
+import io.splashdam.broker.limit.KeyedLedger;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.GroupConfig;
 import io.splashdam.broker.coordinator.ClockReading;
@@ -26,12 +30,16 @@ public final class OffsetCommitter {
     private final GroupConfig config;
     private final int maxDecisionBytes;
     private final ClassicRebalance classicRebalance;
+    private final GroupStore store;
+    private final KeyedLedger memory;
 
     /** Creates the handler for one shard. */
-    public OffsetCommitter(GroupConfig config, int maxDecisionBytes, ClassicRebalance classicRebalance) {
+    public OffsetCommitter(GroupConfig config, int maxDecisionBytes, ClassicRebalance classicRebalance, GroupStore store, KeyedLedger memory) {
         this.config = config;
         this.maxDecisionBytes = maxDecisionBytes;
         this.classicRebalance = classicRebalance;
+        this.store = store;
+        this.memory = memory;
     }
 
     /**
@@ -78,7 +86,13 @@ public final class OffsetCommitter {
             return CommitResponse.failed(error, request.offsets().size());
         }
         renewSession(classic, request, decisionBuilder);
-        return write(request, decisionBuilder);
+        long more = 0;
+        for (PartitionCommit each : request.offsets()) {
+            more += PendingOffsets.sizeBytes(keyOf(request, each), metadataOf(each));
+        }
+        return memory.admit(request.groupId(), more)
+                ? write(request, each -> true, decisionBuilder)
+                : CommitResponse.failed(ErrorCode.INVALID_COMMIT_OFFSET_SIZE, request.offsets().size());
     }
 
     private static ErrorCode checkNamed(@Nullable ClassicGroup group, CommitRequest request) {
@@ -155,26 +169,51 @@ public final class OffsetCommitter {
         }
     }
 
+    /** Writes the offsets. At the memory limit, those that need no more memory than their predecessors are written. */
     private CommitResponse write(CommitRequest request, DecisionBuilder decisionBuilder) {
+        ToLongFunction<PartitionCommit> growth =
+                each -> Math.max(0, store.growthBy(keyOf(request, each), metadataOf(each)));
+        long more = 0;
+        for (PartitionCommit each : request.offsets()) {
+            more += growth.applyAsLong(each);
+        }
+        boolean fits = memory.admit(request.groupId(), more);
+        return write(request, each -> fits || growth.applyAsLong(each) == 0, decisionBuilder);
+    }
+
+    private static OffsetCommitRecords.Key keyOf(CommitRequest request, PartitionCommit commit) {
+        return new OffsetCommitRecords.Key(request.groupId(), commit.topic(), commit.partition());
+    }
+
+    private static String metadataOf(PartitionCommit commit) {
+        return Objects.requireNonNullElse(commit.metadata(), "");
+    }
+
+    private CommitResponse write(
+            CommitRequest request, Predicate<PartitionCommit> isAdmitted, DecisionBuilder decisionBuilder) {
         List<ErrorCode> errors = new ArrayList<>(request.offsets().size());
         List<CoordinatorRecord> records = new ArrayList<>(request.offsets().size());
         long bytes = 0;
         for (PartitionCommit each : request.offsets()) {
-            String metadata = each.metadata() == null ? "" : each.metadata();
+            String metadata = metadataOf(each);
             if (metadata.length() > config.offsetMetadataMaxBytes()) {
                 errors.add(ErrorCode.OFFSET_METADATA_TOO_LARGE);
                 continue;
             }
+            if (!isAdmitted.test(each)) {
+                errors.add(ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
+                continue;
+            }
             CoordinatorRecord record = OffsetCommitRecords.commit(
-                    new OffsetCommitRecords.Key(request.groupId(), each.topic(), each.partition()),
+                    keyOf(request, each),
                     committed(each, metadata, request.retentionMs(), decisionBuilder.now()));
             records.add(record);
             bytes += record.sizeBytes();
             errors.add(ErrorCode.NONE);
-        }
-        if (bytes > maxDecisionBytes) {
-            // A commit must be written completely or not at all, so it must fit into one batch.
-            return CommitResponse.failed(ErrorCode.INVALID_COMMIT_OFFSET_SIZE, errors.size());
+            if (bytes > maxDecisionBytes) {
+                // A commit must be written completely or not at all, so it must fit into one batch.
+                return CommitResponse.failed(ErrorCode.INVALID_COMMIT_OFFSET_SIZE, request.offsets().size());
+            }
         }
         records.forEach(decisionBuilder::append);
         return new CommitResponse(errors);

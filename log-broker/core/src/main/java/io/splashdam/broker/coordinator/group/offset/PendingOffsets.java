@@ -1,5 +1,7 @@
 package io.splashdam.broker.coordinator.group.offset;
 
+import io.splashdam.broker.limit.KeyedLedger;
+import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.group.offset.GroupStore.StoredOffset;
 import io.splashdam.broker.coordinator.group.offset.OffsetCommitRecords.Key;
 import java.util.HashMap;
@@ -11,6 +13,10 @@ import java.util.Map;
  * <p>Owned by its {@link GroupStore}. Changed only by replay.
  */
 final class PendingOffsets {
+    /** The estimated size of a pending offset without its strings. It is at least that of the committed one. */
+    private static final int PENDING_BYTES = 640;
+
+    private final KeyedLedger memory;
     private final Map<Long, TransactionOffsets> byProducer = new HashMap<>();
 
     private record TransactionOffsets(short epoch, Map<Key, StoredOffset> offsets) {}
@@ -21,14 +27,30 @@ final class PendingOffsets {
     /** The number of pending offsets of each group. */
     private final Map<String, Integer> byGroup = new HashMap<>();
 
+    PendingOffsets(KeyedLedger memory) {
+        this.memory = memory;
+    }
+
+    /** Returns the memory that a pending offset needs. Each has its own copies of the names. */
+    static long sizeBytes(Key key, String metadata) {
+        return PENDING_BYTES + GroupMemory.bytesOf(key.group()) + key.topic().length() + GroupMemory.bytesOf(metadata);
+    }
+
+    private void count(Key key, StoredOffset offset, int sign) {
+        memory.add(key.group(), sign * sizeBytes(key, offset.offset().metadata()));
+    }
+
     void put(long producerId, short epoch, Key key, StoredOffset offset) {
         StoredOffset before = byProducer
                 .computeIfAbsent(producerId, id -> new TransactionOffsets(epoch, new HashMap<>()))
                 .offsets()
                 .put(key, offset);
+        count(key, offset, 1);
         if (before == null) {
             byOffset.merge(key, 1, Integer::sum);
             byGroup.merge(key.group(), 1, Integer::sum);
+        } else {
+            count(key, before, -1);
         }
     }
 
@@ -38,10 +60,11 @@ final class PendingOffsets {
         if (ended == null) {
             return Map.of();
         }
-        for (Key key : ended.offsets().keySet()) {
+        ended.offsets().forEach((key, offset) -> {
+            count(key, offset, -1);
             countDown(byOffset, key);
             countDown(byGroup, key.group());
-        }
+        });
         return ended.offsets();
     }
 
@@ -51,7 +74,9 @@ final class PendingOffsets {
             return;
         }
         for (TransactionOffsets open : byProducer.values()) {
-            if (open.offsets().remove(key) != null) {
+            StoredOffset removed = open.offsets().remove(key);
+            if (removed != null) {
+                count(key, removed, -1);
                 countDown(byGroup, key.group());
             }
         }

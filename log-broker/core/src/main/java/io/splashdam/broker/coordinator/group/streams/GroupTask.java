@@ -31,7 +31,7 @@ public record GroupTask(String subtopologyId, int partition) implements Comparab
     static long sizeBytes(Collection<GroupTask> tasks) {
         long bytes = 0;
         for (GroupTask task : tasks) {
-            bytes += 2L * GroupMemory.ELEMENT_BYTES + task.subtopologyId.length();
+            bytes += 2L * GroupMemory.ELEMENT_BYTES + GroupMemory.bytesOf(task.subtopologyId);
         }
         return bytes;
     }

@@ -93,10 +93,10 @@ public record GroupTopology(int epoch, List<Subtopology> subtopologies) {
     long sizeBytes() {
         long bytes = 0;
         for (Subtopology each : subtopologies) {
-            bytes += GroupMemory.MEMBER_BYTES + each.id().length();
+            bytes += GroupMemory.MEMBER_BYTES + GroupMemory.bytesOf(each.id());
             bytes += sizeBytes(each.inputTopics()) + sizeBytes(each.repartitionSinks());
             for (InternalTopic topic : each.internalTopics()) {
-                bytes += GroupMemory.MEMBER_BYTES + topic.name().length() + sizeBytes(topic.configs());
+                bytes += GroupMemory.MEMBER_BYTES + GroupMemory.bytesOf(topic.name()) + sizeBytes(topic.configs());
             }
             for (CopartitionGroup group : each.copartitionGroups()) {
                 bytes += GroupMemory.ELEMENT_BYTES
@@ -115,7 +115,7 @@ public record GroupTopology(int epoch, List<Subtopology> subtopologies) {
     private static long sizeBytes(Collection<String> texts) {
         long bytes = 0;
         for (String text : texts) {
-            bytes += GroupMemory.ELEMENT_BYTES + text.length();
+            bytes += GroupMemory.ELEMENT_BYTES + GroupMemory.bytesOf(text);
         }
         return bytes;
     }

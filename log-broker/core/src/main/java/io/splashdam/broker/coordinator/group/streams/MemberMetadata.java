@@ -53,8 +53,8 @@ public record MemberMetadata(
     }
 
     long sizeBytes() {
-        long bytes = GroupMemory.MEMBER_BYTES + clientId.length() + clientHost.length() + processId.length();
-        bytes += (instanceId == null ? 0 : instanceId.length()) + (rackId == null ? 0 : rackId.length());
-        return bytes + (endpoint == null ? 0 : endpoint.host().length()) + GroupTopology.sizeBytes(clientTags);
+        long bytes = GroupMemory.MEMBER_BYTES + GroupMemory.bytesOf(clientId) + GroupMemory.bytesOf(clientHost) + GroupMemory.bytesOf(processId);
+        bytes += GroupMemory.bytesOf(instanceId) + GroupMemory.bytesOf(rackId);
+        return bytes + (endpoint == null ? 0 : GroupMemory.bytesOf(endpoint.host())) + GroupTopology.sizeBytes(clientTags);
     }
 }

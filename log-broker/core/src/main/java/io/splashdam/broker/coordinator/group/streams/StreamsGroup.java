@@ -58,7 +58,7 @@ public final class StreamsGroup implements EpochGroup {
         return groupId;
     }
 
-    /** Returns the memory in bytes that the members and the topology need. */
+    @Override
     public long sizeBytes() {
         return bytes;
     }

@@ -98,14 +98,6 @@ public final class StreamsHeartbeat {
         return reconcile();
     }
 
-    /**
-     * Returns whether the memory limit applies: the member is new or has changed its metadata, or the group has no tasks
-     * yet. The first assignment usually comes after the join, and can be much larger than the topology.
-     */
-    public boolean isLimited() {
-        return hasNewMetadata() || draft.original().targets().values().stream().allMatch(Tasks::isEmpty);
-    }
-
     private boolean hasNewMetadata() {
         return !metadata.equals(before.metadata());
     }

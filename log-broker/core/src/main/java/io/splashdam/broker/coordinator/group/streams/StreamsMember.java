@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.group.streams;
 
+import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
 
 /** A member of a streams group, which is one stream thread of an application. Immutable. */
@@ -28,6 +29,6 @@ public record StreamsMember(String memberId, MemberMetadata metadata, CurrentTas
     }
 
     long sizeBytes() {
-        return memberId.length() + metadata.sizeBytes() + current.sizeBytes();
+        return GroupMemory.bytesOf(memberId) + metadata.sizeBytes() + current.sizeBytes();
     }
 }

@@ -1,8 +1,9 @@
 package io.splashdam.broker.coordinator.group.streams;
 
+import java.lang.ref.WeakReference;
+import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.coordinator.ClockReading;
-import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.group.consumer.CurrentAssignment;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class TransientState {
     private static final int MAX_FIRST_ENDPOINT_EPOCH = 1 << 30;
 
-    private final GroupMemory.ShardMemory memory;
+    private final String groupId;
+    private final KeyedLedger memory;
     private final long assignNotBeforeMs;
     private final Map<String, TaskOffsets> offsets = new HashMap<>();
     private @Nullable String shutdownRequestedBy;
@@ -27,8 +29,8 @@ public final class TransientState {
     private @Nullable List<EndpointPartitions> endpoints;
     private @Nullable Configuration last;
 
-    /** The last result of {@link #configured}, with its inputs. */
-    private record Configuration(GroupTopology topology, ClusterImage image, ConfiguredTopology result) {}
+    /** The last result of {@link #configured}, with its inputs. It does not keep a former image in memory. */
+    private record Configuration(GroupTopology topology, WeakReference<ClusterImage> image, ConfiguredTopology result) {}
 
     /**
      * Creates the state of a group that gets its first member or was loaded.
@@ -37,9 +39,10 @@ public final class TransientState {
      * @param random chooses the first endpoint epoch, so that it differs from the one that members have from the last
      *     coordinator
      */
-    public TransientState(long assignNotBeforeMs, RandomGenerator random, GroupMemory.ShardMemory memory) {
+    public TransientState(String groupId, long assignNotBeforeMs, RandomGenerator random, KeyedLedger memory) {
         this.assignNotBeforeMs = assignNotBeforeMs;
         this.endpointEpoch = random.nextInt(1, MAX_FIRST_ENDPOINT_EPOCH);
+        this.groupId = groupId;
         this.memory = memory;
     }
 
@@ -51,14 +54,14 @@ public final class TransientState {
     @SuppressWarnings("ReferenceEquality")
     ConfiguredTopology configured(GroupTopology topology, ClusterImage image) {
         Configuration known = last;
-        if (known != null && known.topology() == topology && known.image() == image) {
+        if (known != null && known.topology() == topology && known.image().get() == image) {
             return known.result();
         }
         ConfiguredTopology result = ConfiguredTopology.of(topology, image);
         if (known != null && known.result().metadataHash() != result.metadataHash()) {
             onEndpointsChanged();
         }
-        last = new Configuration(topology, image, result);
+        last = new Configuration(topology, new WeakReference<>(image), result);
         return result;
     }
 
@@ -74,15 +77,15 @@ public final class TransientState {
         TaskOffsets former = offsets(request.memberId());
         TaskOffsets updated = former.updatedBy(request);
         long more = updated.sizeBytes() - former.sizeBytes();
-        if (memory.hasCapacityFor(more)) {
-            memory.add(more);
+        if (memory.admit(groupId, more)) {
+            memory.add(groupId, more);
             offsets.put(request.memberId(), updated);
         }
     }
 
     /** Forgets a member that has left or was replaced. */
     public void remove(StreamsMember member) {
-        memory.add(-offsets(member.memberId()).sizeBytes());
+        memory.add(groupId, -offsets(member.memberId()).sizeBytes());
         offsets.remove(member.memberId());
         if (member.metadata().endpoint() != null) {
             onEndpointsChanged();

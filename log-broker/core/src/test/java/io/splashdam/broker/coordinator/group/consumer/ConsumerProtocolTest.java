@@ -164,7 +164,7 @@ class ConsumerProtocolTest {
     @Test
     void newMembersAreRejectedAtTheMemoryLimitAndOthersContinue() {
         ClusterImage topics = world.image;
-        world = new GroupCoordinatorFixture(GroupCoordinatorFixture.config(0, Integer.MAX_VALUE, 1_700), 1, 1);
+        world = GroupCoordinatorFixture.withMembersLimit(4_000);
         world.image = topics;
         assertThat(join("a", "orders").error()).isEqualTo(ErrorCode.NONE);
         assertThat(join("b", "x".repeat(1_000)).error()).isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);

@@ -1,0 +1,79 @@
+package io.splashdam.broker.config;
+
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Budgets;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Defines the limits on the state that clients create. Their defaults add up to two thirds of the heap. */
+final class LimitSettings {
+    /** The size of a producer's state in one partition, with five batches and its slots in the table. */
+    private static final int PRODUCER_STATE_BYTES = 216;
+
+    private static final Limit PRODUCERS = limit(
+            "max.producer.states",
+            10,
+            Unit.NONE,
+            "The maximum number of idempotent and transactional producers that the broker remembers. A producer counts"
+                    + " once for each partition.");
+    private static final Limit MEMBERS = limit(
+            "group.coordinator.members.max.bytes",
+            8,
+            Unit.BYTES,
+            "The maximum size of all groups, with the names, subscriptions and assignments of their members.");
+    private static final Limit OFFSETS = limit(
+            "group.coordinator.offsets.max.bytes",
+            10,
+            Unit.BYTES,
+            "The maximum size of all committed offsets, including those in open transactions.");
+    private static final Limit TRANSACTIONS = limit(
+            "transaction.coordinator.ids.max.bytes",
+            4,
+            Unit.BYTES,
+            "The maximum size of all transactional ids, with the partitions of their open transactions.");
+    private static final Limit FETCH_SESSIONS =
+            limit("fetch.sessions.max.bytes", 4, Unit.BYTES, "The maximum size of all fetch sessions.");
+    private static final Limit TOPICS = limit(
+            "topics.max.bytes",
+            28,
+            Unit.BYTES,
+            "The maximum memory for topics, partitions, and the settings of topics and groups. It does not limit"
+                    + " records.");
+    private static final Limit SECURITY =
+            limit("security.metadata.max.bytes", 3, Unit.BYTES, "The maximum size of all ACLs, users and quotas.");
+
+    private record Limit(Setting setting, int heapPercent, int unitBytes) {
+        Budget budget(Settings settings, Machine machine, Consumer<Budget.Refusal> listener) {
+            long given = settings.int64(setting);
+            long limit = given >= 0 ? given : machine.maxHeapBytes() / 100 * heapPercent / unitBytes;
+            return new Budget(setting.name(), limit, listener);
+        }
+    }
+
+    private LimitSettings() {}
+
+    private static Limit limit(String name, int heapPercent, Unit unit, String documentation) {
+        String text = documentation + " -1 means what fits into " + heapPercent + " % of the maximum heap size.";
+        return new Limit(
+                Setting.int64(name, unit, "-1", -1, Double.MAX_VALUE, text),
+                heapPercent,
+                unit == Unit.BYTES ? 1 : PRODUCER_STATE_BYTES);
+    }
+
+    static void forEach(Consumer<Setting> action) {
+        for (Limit limit : List.of(PRODUCERS, MEMBERS, OFFSETS, TRANSACTIONS, FETCH_SESSIONS, TOPICS, SECURITY)) {
+            action.accept(limit.setting());
+        }
+    }
+
+    static Budgets budgets(Settings settings, Machine machine, Consumer<Budget.Refusal> listener) {
+        return new Budgets(
+                PRODUCERS.budget(settings, machine, listener),
+                MEMBERS.budget(settings, machine, listener),
+                OFFSETS.budget(settings, machine, listener),
+                TRANSACTIONS.budget(settings, machine, listener),
+                FETCH_SESSIONS.budget(settings, machine, listener),
+                TOPICS.budget(settings, machine, listener),
+                SECURITY.budget(settings, machine, listener));
+    }
+}

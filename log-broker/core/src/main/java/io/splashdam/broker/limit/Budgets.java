@@ -1,0 +1,36 @@
+package io.splashdam.broker.limit;
+
+import java.util.List;
+
+/**
+ * Holds the budgets of a broker. {@code producers} counts pairs of a producer and a partition; all others count bytes.
+ *
+ * @param members the groups with their members
+ * @param topics the topics with their partitions, and the settings of topics and groups
+ * @param security the users, ACLs and quotas
+ */
+public record Budgets(
+        Budget producers,
+        Budget members,
+        Budget offsets,
+        Budget transactions,
+        Budget fetchSessions,
+        Budget topics,
+        Budget security) {
+    /** Returns budgets that refuse nothing. */
+    public static Budgets unlimited() {
+        return new Budgets(
+                Budget.unlimited(),
+                Budget.unlimited(),
+                Budget.unlimited(),
+                Budget.unlimited(),
+                Budget.unlimited(),
+                Budget.unlimited(),
+                Budget.unlimited());
+    }
+
+    /** Returns all budgets. */
+    public List<Budget> all() {
+        return List.of(producers, members, offsets, transactions, fetchSessions, topics, security);
+    }
+}

@@ -1,0 +1,85 @@
+package io.splashdam.broker.limit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Tests how a limit is divided among users. */
+class BudgetTest {
+    private static final Owner EVE = Owner.named("User:eve");
+    private static final Owner ALICE = Owner.named("User:alice");
+
+    private final Budget budget = new Budget("limit", 3_200, refusal -> {});
+    private final Budget.Ledger ledger = budget.newLedger();
+
+    @Test
+    void eachUserGetsThreeQuartersOfWhatTheOthersHaveLeft() {
+        assertThat(fill(EVE)).isEqualTo(2_400);
+        assertThat(fill(ALICE)).isEqualTo(600);
+        assertThat(budget.refusals()).isEqualTo(2);
+    }
+
+    @Test
+    void existingStateCanGrowAfterNewStateIsRefused() {
+        fill(EVE);
+
+        assertThat(budget.admitGrowth(EVE, 400, "")).isTrue();
+        assertThat(budget.admitGrowth(EVE, 401, "")).isFalse();
+    }
+
+    @Test
+    void manyUsersDoNotExceedTheLimit() {
+        for (int user = 0; user < 100; user++) {
+            fill(Owner.named("User:" + user));
+        }
+
+        assertThat(budget.used()).isEqualTo(3_200);
+    }
+
+    @Test
+    void stateThatHasLostItsOwnerGivesNoNewShare() {
+        ledger.add(Owner.NONE, 2_400);
+
+        assertThat(fill(EVE)).isEqualTo(100);
+        assertThat(fill(ALICE)).isEqualTo(100);
+    }
+
+    @Test
+    void stateThatAFailoverAddsAboveTheLimitLeavesRoomForOthers() {
+        ledger.add(EVE, 10_000);
+
+        assertThat(fill(EVE)).isZero();
+        assertThat(fill(ALICE)).isEqualTo(300);
+    }
+
+    @Test
+    void closedLedgerReleasesItsStateAndIgnoresChanges() {
+        fill(EVE);
+        ledger.close();
+        ledger.add(EVE, -1);
+
+        assertThat(budget.used()).isZero();
+    }
+
+    @Test
+    void keyKeepsItsFirstOwnerUntilItIsEmpty() {
+        KeyedLedger groups = new KeyedLedger(budget, 100);
+        groups.claim("g", ALICE);
+        groups.add("g", 10);
+        groups.claim("g", EVE);
+        groups.add("g", -10);
+        assertThat(groups.ownerOf("g")).as("within the same request").isEqualTo(ALICE);
+
+        groups.claim("g", EVE);
+        assertThat(groups.ownerOf("g")).isEqualTo(EVE);
+        assertThat(budget.used()).isZero();
+    }
+
+    private int fill(Owner owner) {
+        int added = 0;
+        for (; budget.admit(owner, 1, ""); added++) {
+            ledger.add(owner, 1);
+        }
+        return added;
+    }
+}
