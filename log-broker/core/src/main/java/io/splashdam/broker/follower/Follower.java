@@ -35,6 +35,9 @@ final class Follower {
 
     record Retry(String reason) implements Action {}
 
+    /** Looks for the next records in the segments that were set aside, because the leader cannot read them. */
+    record UseAside() implements Action {}
+
     Follower(Partition partition, long minFetchOffset) {
         this.partition = partition;
         this.minFetchOffset = minFetchOffset;
@@ -85,7 +88,10 @@ final class Follower {
         if (fetched instanceof OutOfRange range) {
             return onOutOfRange(range);
         }
-        return new Retry(((Refused) fetched).error().name());
+        ErrorCode error = ((Refused) fetched).error();
+        return error == ErrorCode.KAFKA_STORAGE_ERROR && partition.log().damage().isIncomplete()
+                ? new UseAside()
+                : new Retry(error.name());
     }
 
     private void count(Records fetched) {

@@ -1,5 +1,8 @@
 package io.splashdam.broker.follower;
 
+import io.splashdam.broker.failure.FailureText;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.follower.LeaderConnection.Fetched;
@@ -193,6 +196,28 @@ public final class ReplicaFetcher {
             adjustments.add(adjust.adjustment());
         } else if (action instanceof Follower.Retry retry) {
             delay(follower, retry.reason());
+        } else if (action instanceof Follower.UseAside) {
+            current.pendingSteps++;
+            services.scheduler().schedule(0, () -> salvage(current, follower));
+        }
+    }
+
+    private void salvage(Round current, Follower follower) {
+        try {
+            onSalvaged(current, follower, Salvage.read(follower.partition()));
+        } catch (IOException e) {
+            delay(follower, FailureText.of(e));
+        } finally {
+            finishStep(current);
+        }
+    }
+
+    private synchronized void onSalvaged(Round current, Follower follower, ByteBuffer batches) {
+        Partition partition = follower.partition();
+        if (batches.hasRemaining() && !partition.isClosed()) {
+            append(current, follower, new Records(batches, partition.highWatermark(), partition.startOffset()));
+        } else {
+            delay(follower, "the leader cannot read offset " + partition.flushedEnd());
         }
     }
 

@@ -19,6 +19,7 @@ public final class LogServices {
     private final RandomGenerator random;
     private final LogCheckpoint checkpoint;
     private final boolean isReplicated;
+    private final boolean toleratesDamage;
 
     /** Creates the services that all logs of a data directory share. */
     public LogServices(
@@ -28,6 +29,7 @@ public final class LogServices {
             LogCheckpoint checkpoint,
             boolean isReplicated) {
         this.isReplicated = isReplicated;
+        toleratesDamage = isReplicated || files.disk().exists(SkipRequest.FILE);
         this.files = files;
         this.clock = clock;
         this.random = random;
@@ -37,6 +39,11 @@ public final class LogServices {
     /** Returns whether logs may be copies from other brokers. Their offsets may then have gaps anywhere. */
     public boolean isReplicated() {
         return isReplicated;
+    }
+
+    /** Returns whether a log is opened despite damage, because a cluster repairs it or an operator has given it up. */
+    public boolean toleratesDamage() {
+        return toleratesDamage;
     }
 
     /** Returns the disk of the data directory. */

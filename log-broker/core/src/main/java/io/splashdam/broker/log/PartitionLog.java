@@ -1,5 +1,6 @@
 package io.splashdam.broker.log;
 
+import io.splashdam.broker.log.disk.Disk;
 import java.util.Arrays;
 import java.util.Collection;
 import io.splashdam.broker.log.segment.SegmentList;
@@ -83,7 +84,7 @@ public final class PartitionLog {
         try {
             return snapshots.load(segments.all(), end, abortsKnownTo);
         } catch (CorruptLogException e) {
-            if (!services.isReplicated()) {
+            if (!services.toleratesDamage()) {
                 throw e;
             }
             damage.reportFatal(e);
@@ -99,6 +100,11 @@ public final class PartitionLog {
     /** Returns the path of the log's directory, relative to the data directory. */
     public String directory() {
         return directory;
+    }
+
+    /** Returns the disk of the data directory. */
+    public Disk disk() {
+        return services.disk();
     }
 
     /** Returns the current settings. */

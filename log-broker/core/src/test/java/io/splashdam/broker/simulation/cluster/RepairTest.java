@@ -2,6 +2,9 @@ package io.splashdam.broker.simulation.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
+import java.nio.ByteBuffer;
 import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.segment.AsideFiles;
 import java.io.IOException;
@@ -44,6 +47,25 @@ class RepairTest {
             script.awaitLeader(2);
             assertHeals(script);
         }
+    }
+
+    @Test
+    void replicasWithDamageAtDifferentOffsetsRepairEachOther() throws IOException {
+        for (String policy : List.of("delete", "compact")) {
+            Script script = written(List.of(1, 2), 2, Map.of("cleanup.policy", policy));
+            flipLastBit(script, 1, 1);
+            flipLastBit(script, 2, 2);
+            damageOf(script, 1).report(script.replica(1).log().segments().all()[1].baseOffset(), "test");
+            script.cluster.await("broker 2 finds its damage", () -> !damageOf(script, 2).isSound());
+            assertHeals(script);
+        }
+    }
+
+    private static void flipLastBit(Script script, int broker, int segment) throws IOException {
+        Disk disk = script.cluster.machine(broker).disk();
+        String path = script.replica(broker).log().segments().all()[segment].file().path();
+        ByteBuffer bytes = LogFiles.read(disk, path);
+        LogFiles.writeAt(disk, path, 0, bytes.put(bytes.limit() - 1, (byte) 1), true);
     }
 
     @Test

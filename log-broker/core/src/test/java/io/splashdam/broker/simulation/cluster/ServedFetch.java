@@ -1,5 +1,6 @@
 package io.splashdam.broker.simulation.cluster;
 
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.follower.LeaderConnection.Diverged;
 import io.splashdam.broker.follower.LeaderConnection.Fetched;
@@ -117,19 +118,21 @@ final class ServedFetch implements ProgressListener {
                         .onFetch(new FollowerFetch(
                                 followerId, brokerEpoch, position.offset(), position.logStartOffset()))
                 : check.error();
-        return error.isNone()
-                ? new Records(batches(partition, position.offset()), partition.highWatermark(), partition.startOffset())
-                : new Refused(error);
-    }
-
-    private ByteBuffer batches(Partition partition, long offset) {
-        if (offset >= partition.readableEnd(IsolationLevel.FOLLOWER)) {
-            return ByteBuffer.allocate(0);
-        }
         try {
-            return Batches.take(partition.read(offset, time.between(1, 2_000), IsolationLevel.FOLLOWER, true));
+            return error.isNone()
+                    ? new Records(batches(partition, position.offset()), partition.highWatermark(), partition.startOffset())
+                    : new Refused(error);
+        } catch (CorruptLogException e) {
+            time.count("damage fetched", e.getMessage());
+            return new Refused(ErrorCode.KAFKA_STORAGE_ERROR);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private ByteBuffer batches(Partition partition, long offset) throws IOException {
+        return offset >= partition.readableEnd(IsolationLevel.FOLLOWER)
+                ? ByteBuffer.allocate(0)
+                : Batches.take(partition.read(offset, time.between(1, 2_000), IsolationLevel.FOLLOWER, true));
     }
 }
