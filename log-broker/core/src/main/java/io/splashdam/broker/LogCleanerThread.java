@@ -79,10 +79,12 @@ final class LogCleanerThread implements AutoCloseable {
     }
 
     /**
-     * Returns the number of partitions that are not compacted until the next start, because their logs are damaged.
+     * Returns the number of partitions that are not compacted, because their logs are damaged.
      */
     int uncleanablePartitions() {
-        return damaged.size();
+        return (int) directory.logs().stream()
+                .filter(each -> damaged.contains(each) || (each.config().compact() && each.damage().isDamaged()))
+                .count();
     }
 
     /**
@@ -138,7 +140,7 @@ final class LogCleanerThread implements AutoCloseable {
         List<Candidate> due = new ArrayList<>();
         for (Partition partition : partitions.all()) {
             PartitionLog each = partition.log();
-            if (each.config().compact() && !partition.isClosed() && !damaged.contains(each)) {
+            if (each.config().compact() && !partition.isClosed() && each.damage().isSound() && !damaged.contains(each)) {
                 CleanablePart part = partOf(partition, cleaner, nowMs);
                 if (part != null && cleaner.isDue(each, part)) {
                     due.add(new Candidate(partition, part));
@@ -208,6 +210,10 @@ final class LogCleanerThread implements AutoCloseable {
     private void handleFailure(Partition partition, Exception e) {
         if (partition.isClosed()) {
             // The partition was deleted or truncated in the meantime.
+            return;
+        }
+        if (e instanceof CorruptLogException && !partition.log().damage().isSound()) {
+            // The log is compacted again when it has been repaired.
             return;
         }
         if (e instanceof CorruptLogException || e instanceof RuntimeException) {

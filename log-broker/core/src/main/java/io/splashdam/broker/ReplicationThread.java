@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the timers and truncations of replication on one thread. */
+/** Runs the timers and tasks of replication or of the scrubber on one thread. */
 final class ReplicationThread implements Scheduler {
     private static final Logger log = LoggerFactory.getLogger(ReplicationThread.class);
 

@@ -266,6 +266,21 @@ final class BrokerSettings {
             1,
             NO_LIMIT,
             "The interval between two checks for segments that exceed the retention of their topic."));
+    static final Setting SCRUB_BYTES_PER_SECOND = add(Setting.int64(
+            "log.scrub.bytes.per.second",
+            BYTES,
+            "8mb",
+            0,
+            NO_LIMIT,
+            "The rate at which the scrubber reads all segments to find damage. 0 turns it off."));
+    static final Setting SCRUB_INTERVAL_MS = add(Setting.int64(
+            "log.scrub.interval.ms",
+            MS,
+            "86400000",
+            1,
+            NO_LIMIT,
+            "The minimum time between the starts of two passes of the scrubber. The first pass begins at most ten"
+                    + " minutes after the start."));
 
     // ---- compaction
 

@@ -121,6 +121,7 @@ public final class LogDamage {
                 .with("partition", directory.substring(directory.lastIndexOf('/') + 1))
                 .with("offset", offset)
                 .with("reason", reason)
+                .with("remedy", "it is copied again if another replica is sound; otherwise see splashdam repair --help")
                 .toString());
     }
 
@@ -177,6 +178,13 @@ public final class LogDamage {
             state = isDamaged() ? new State(false, state.offset, NONE, state.reason) : SOUND;
         }
         store();
+    }
+
+    /** Forgets damage in segments that retention has deleted. */
+    public synchronized void forgetBelow(long offset) {
+        if (state.offset < offset && !state.isIncomplete) {
+            state = SOUND;
+        }
     }
 
     /** Writes or deletes the file if it is outdated. */

@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.EpochEnd;
 import io.splashdam.broker.log.OffsetOutOfRangeException;
@@ -127,7 +128,10 @@ final class PartitionRead {
         if (from.isClosed()) {
             return from.errorWhenClosed();
         }
-        log.error("Cannot read {} at offset {}", from, offset, e);
+        // Damage has been logged once, and clients repeat their requests.
+        if (!(e instanceof CorruptLogException)) {
+            log.error("Cannot read {} at offset {}", from, offset, e);
+        }
         return ErrorCode.KAFKA_STORAGE_ERROR;
     }
 
