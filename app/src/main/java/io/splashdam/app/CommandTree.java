@@ -1,5 +1,6 @@
 package io.splashdam.app;
 
+import io.splashdam.app.repair.RepairCommand;
 import io.splashdam.app.acls.AclsCommand;
 import io.splashdam.app.apply.ApplyCommand;
 import io.splashdam.app.backup.BackupCommand;
@@ -92,6 +93,7 @@ final class CommandTree {
         commands.put("reassign", ReassignCommand::new);
         commands.put("elect-leaders", ElectLeadersCommand::new);
         commands.put("verify-replicas", VerifyReplicasCommand::new);
+        commands.put("repair", RepairCommand::new);
         commands.put("state-changes", StateChangesCommand::new);
         commands.put("dump-log", DumpLogCommand::new);
         commands.put("secure", SecureCommand::new);

@@ -34,6 +34,7 @@ class ArchitectureTest {
                     "io.splashdam.app.server",
                     "io.splashdam.app.run",
                     "io.splashdam.app.stopped",
+                    "io.splashdam.app.repair",
                     "io.splashdam.app.demo")
             .should()
             .dependOnClassesThat()

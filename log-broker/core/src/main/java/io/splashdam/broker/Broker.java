@@ -119,6 +119,7 @@ public final class Broker implements AutoCloseable {
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
         startup.startLogCleaner(storage, monitoring);
         maintenance = startup.startMaintenance(storage);
+        startup.startScrubber(directory, monitoring);
         startup.createNewUsers(controller, security);
         mode.addMetrics(monitoring.metrics());
         monitoring.onComponentsStarted(directory, ring, groups(), transactions(), mode.controlPlane());

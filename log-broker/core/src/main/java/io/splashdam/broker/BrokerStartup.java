@@ -4,6 +4,8 @@ import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.partition.NewProducers;
 import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.metrics.LimitMetrics;
+import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.repair.LogRewrite;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -158,7 +160,16 @@ final class BrokerStartup {
     }
 
     RecoveryReport recoverLogs(LogDirectory directory, NodeMode.Loaded loaded) throws IOException {
-        return directory.recover(Replicas.expectedLogs(loaded.image(), config.current()), loaded.isObsolete());
+        ClusterImage image = loaded.image();
+        RecoveryReport report;
+        try {
+            report = directory.recover(Replicas.expectedLogs(image, config.current()), loaded.isObsolete());
+        } catch (CorruptLogException e) {
+            String remedy = "restore a backup, or see what would be lost with `splashdam repair --data " + disk + "`";
+            throw image.isCluster() ? e : e.withRemedy(remedy);
+        }
+        LogRewrite.runRequested(directory, image.isCluster() ? id -> Repairs.isLastCopy(id, image) : null, clock.millis());
+        return report;
     }
 
     MetadataMemory startLimits(Controller controller, Supplier<ClusterImage> images, BrokerMonitoring monitoring) {
@@ -254,6 +265,12 @@ final class BrokerStartup {
                 .every(initial.storage().retentionCheckIntervalMs(), timer);
         mode.serveBackups(storage, timer);
         return timer;
+    }
+
+    void startScrubber(LogDirectory directory, BrokerMonitoring monitoring) {
+        ReplicationThread thread = new ReplicationThread("splashdam-scrubber");
+        toClose.push(thread::stop);
+        monitoring.metrics().add(new Scrubber(directory, initial.storage(), thread));
     }
 
     void createNewUsers(Controller controller, BrokerSecurity security) throws IOException {

@@ -1,5 +1,12 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.log.PartitionLog;
+import java.util.HashMap;
+import java.util.Map;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.log.TopicIdPartition;
+import java.util.Objects;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.follower.LogAdjustment;
 import io.splashdam.broker.log.LogDamage;
@@ -17,17 +24,33 @@ import org.slf4j.LoggerFactory;
 final class Repairs {
     private static final Logger log = LoggerFactory.getLogger(Repairs.class);
 
+    /** Longer than an election. */
+    private static final long BLOCKED_MS = 10_000;
+
     private final LogDirectory directory;
     private final StepAside stepAside;
+
+    /** Since when each log has been waiting for another leader. {@code Long.MAX_VALUE} once that has been logged. */
+    private final Map<PartitionLog, Long> blockedSinceMs = new HashMap<>();
 
     Repairs(LogDirectory directory, StepAside stepAside) {
         this.directory = directory;
         this.stepAside = stepAside;
     }
 
+    /** Returns whether a replica may skip damage. It would otherwise differ from a replica that the controller prefers. */
+    static boolean isLastCopy(TopicIdPartition id, ClusterImage image) {
+        PartitionImage state = Objects.requireNonNull(Replicas.assignmentOf(id, image));
+        int self = image.nodeId();
+        List<Integer> electable = state.isr().isEmpty() ? state.eligibleLeaders() : state.isr();
+        return (state.leader() == PartitionImage.NO_LEADER || state.leader() == self)
+                && (electable.isEmpty() || electable.contains(self));
+    }
+
     /** Advances the repair of each replica, and returns the logs that must be cut now. */
-    List<LogAdjustment> advance(List<Partition> replicas) {
+    List<LogAdjustment> advance(List<Partition> replicas, long nowMs) {
         List<LogAdjustment> cuts = new ArrayList<>();
+        blockedSinceMs.keySet().removeIf(each -> each.isDeleted() || each.damage().isSound());
         for (Partition each : replicas) {
             if (!each.log().damage().isSound() && !each.log().isFailed() && !directory.isFailed()) {
                 try {
@@ -37,9 +60,25 @@ final class Repairs {
                     log.debug("Could not continue the repair of {}: {}", each, FailureText.of(e));
                 }
                 stepAside.wakeUp();
+                reportIfBlocked(each, nowMs);
             }
         }
         return cuts;
+    }
+
+    private void reportIfBlocked(Partition replica, long nowMs) {
+        if (stepAside.hasOtherLeader(replica)) {
+            blockedSinceMs.remove(replica.log());
+        } else if (nowMs - BLOCKED_MS >= blockedSinceMs.computeIfAbsent(replica.log(), any -> nowMs)) {
+            blockedSinceMs.put(replica.log(), Long.MAX_VALUE);
+            log.warn(EventLine.of("repair.blocked")
+                    .with("partition", replica)
+                    .with("offline", !replica.isLeader())
+                    .with("reason", replica.log().damage().reason())
+                    .with("remedy", "no other replica is known to have all records; start all brokers, or accept a"
+                            + " loss with splashdam elect-leaders --election-type unclean or splashdam repair --data")
+                    .toString());
+        }
     }
 
     private void advance(Partition replica, List<LogAdjustment> cuts) throws IOException {

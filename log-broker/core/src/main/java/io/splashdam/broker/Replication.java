@@ -333,7 +333,7 @@ final class Replication implements MetadataListener, AutoCloseable {
             checkpointedMs = scheduler.nowMs();
             checkpoint.write(all);
         }
-        adjustLogs(repairs.advance(all));
+        adjustLogs(repairs.advance(all, scheduler.nowMs()));
     }
 
     /** Ends all roles, which completes the requests that wait for followers. */

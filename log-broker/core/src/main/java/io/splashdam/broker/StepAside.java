@@ -173,6 +173,12 @@ final class StepAside {
         return isCopied ? Condition.COPIED : Condition.INCOMPLETE;
     }
 
+    /** Returns whether another broker leads the partition of a replica. */
+    synchronized boolean hasOtherLeader(Partition replica) {
+        AsideRules rules = rulesOf(replica);
+        return rules != null && rules.hasOtherLeader();
+    }
+
     /** Returns whether another replica has taken over, so that the damaged part of a log may be set aside. */
     synchronized boolean isRelieved(Partition replica) {
         AsideRules rules = rulesOf(replica);

@@ -44,7 +44,7 @@ class ArchitectureTest {
             Set.of("coordinator.group.classic"),
             Set.of("coordinator", "coordinator.assignor", "quorum", "follower", "access", "quota"),
             Set.of("ring"),
-            Set.of("partition", "config"),
+            Set.of("partition", "config", "log.repair"),
             Set.of("log.directory", "replication", "history"),
             Set.of("log.cleaner", "log.recovery"),
             Set.of("log.journal"),

@@ -22,7 +22,8 @@ public final class LeaderEpochsFile {
         this.known = known;
     }
 
-    LeaderEpochs known() {
+    /** Returns the present epochs. */
+    public LeaderEpochs known() {
         return known;
     }
 

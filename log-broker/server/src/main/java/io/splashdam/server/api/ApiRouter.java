@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -153,6 +154,10 @@ public final class ApiRouter implements FrameHandler {
                 new DeleteRecords(
                         lookup, broker.ring(), broker.directory(), broker.maintenance(), broker.dynamicConfig()));
         route(23, OffsetForLeaderEpochRequestData.class, new OffsetForLeaderEpoch(lookup));
+        if (broker.controlPlane() != null) {
+            var moves = new AlterReplicaLogDirs(images, broker.partitions(), broker.directory());
+            route(34, AlterReplicaLogDirsRequestData.class, moves);
+        }
         route(
                 35,
                 DescribeLogDirsRequestData.class,

@@ -157,7 +157,7 @@ record DescribeTopicPartitions(AdvertisedListener listener, DynamicBrokerConfig 
                                 .setIsrNodes(partition.isr())
                                 .setEligibleLeaderReplicas(partition.eligibleLeaders())
                                 .setLastKnownElr(partition.lastKnownEligibleLeaders())
-                                .setOfflineReplicas(view.offline(partition.replicas())));
+                                .setOfflineReplicas(view.offline(partition)));
             }
             return described;
         }

@@ -68,12 +68,18 @@ final class ListenerView {
         return brokers.containsKey(partition.leader()) ? partition.leader() : PartitionImage.NO_LEADER;
     }
 
-    /** Returns the replicas whose brokers are fenced, are not registered, or lack the listener. */
-    List<Integer> offline(List<Integer> replicas) {
-        return select(replicas, false);
+    /** Returns the replicas that are not {@link #online}, or that have stepped aside and are not in sync. */
+    List<Integer> offline(PartitionImage partition) {
+        List<Integer> offline = select(partition.replicas(), false);
+        for (Integer aside : partition.asideReplicas()) {
+            if (isOnline(aside) && !partition.isr().contains(aside)) {
+                offline.add(aside);
+            }
+        }
+        return offline;
     }
 
-    /** Returns the replicas that are not {@link #offline}. */
+    /** Returns the replicas whose brokers are registered, not fenced, and have the listener. */
     List<Integer> online(List<Integer> replicas) {
         return select(replicas, true);
     }

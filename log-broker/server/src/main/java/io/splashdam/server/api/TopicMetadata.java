@@ -29,7 +29,7 @@ final class TopicMetadata {
     }
 
     private static MetadataResponsePartition describe(ListenerView view, PartitionImage partition, short version) {
-        List<Integer> offline = view.offline(partition.replicas());
+        List<Integer> offline = view.offline(partition);
         MetadataResponsePartition described = new MetadataResponsePartition()
                 .setLeaderId(view.leaderOf(partition))
                 .setLeaderEpoch(partition.leaderEpoch())

@@ -1,5 +1,6 @@
 package io.splashdam.server.wire;
 
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import java.util.Locale;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -100,6 +101,7 @@ enum KafkaApi {
     DELETE_ACLS(31, 1, 3, 2),
     DESCRIBE_CONFIGS(32, 1, 4, 4),
     ALTER_CONFIGS(33, 0, 2, 2),
+    ALTER_REPLICA_LOG_DIRS(34, 1, 2, 2),
     DESCRIBE_LOG_DIRS(35, 1, 5, 2),
     SASL_AUTHENTICATE(36, 0, 2, 2),
     CREATE_PARTITIONS(37, 0, 3, 2),
@@ -185,7 +187,7 @@ enum KafkaApi {
     /** Returns whether the API is only served by the brokers of a cluster. */
     boolean requiresCluster() {
         return switch (this) {
-            case UNREGISTER_BROKER, ADD_RAFT_VOTER, REMOVE_RAFT_VOTER, UNREGISTER_CONTROLLER -> true;
+            case ALTER_REPLICA_LOG_DIRS, UNREGISTER_BROKER, ADD_RAFT_VOTER, REMOVE_RAFT_VOTER, UNREGISTER_CONTROLLER -> true;
             default -> false;
         };
     }
@@ -242,6 +244,7 @@ enum KafkaApi {
             case DELETE_ACLS -> new DeleteAclsRequestData();
             case DESCRIBE_CONFIGS -> new DescribeConfigsRequestData();
             case ALTER_CONFIGS -> new AlterConfigsRequestData();
+            case ALTER_REPLICA_LOG_DIRS -> new AlterReplicaLogDirsRequestData();
             case DESCRIBE_LOG_DIRS -> new DescribeLogDirsRequestData();
             case CREATE_PARTITIONS -> new CreatePartitionsRequestData();
             case DELETE_GROUPS -> new DeleteGroupsRequestData();

@@ -26,6 +26,18 @@ public final class CorruptLogException extends IOException {
         this.offset = offset;
     }
 
+    private CorruptLogException(CorruptLogException found, String remedy) {
+        super(found.getMessage() + "; " + remedy);
+        file = found.file;
+        position = found.position;
+        offset = found.offset;
+    }
+
+    /** Returns a copy whose message ends with advice for the operator. */
+    public CorruptLogException withRemedy(String remedy) {
+        return new CorruptLogException(this, remedy);
+    }
+
     /** Returns the path of the file within the data directory. */
     public String file() {
         return file;

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.disk;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -147,7 +148,7 @@ public final class FileDisk implements Disk {
     }
 
     @Override
-    public AutoCloseable lock(String path) throws IOException {
+    public Closeable lock(String path) throws IOException {
         FileChannel file = FileChannel.open(at(path), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = null;
         try {

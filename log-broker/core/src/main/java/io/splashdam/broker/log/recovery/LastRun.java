@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.recovery;
 
+import io.splashdam.broker.log.SkipRequest;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionMetadata;
 import io.splashdam.broker.log.disk.CorruptLogException;
@@ -49,7 +50,7 @@ public final class LastRun {
         try {
             read = CheckpointFile.read(disk);
         } catch (CorruptLogException e) {
-            if (!config.isReplicated()) {
+            if (!config.isReplicated() && !disk.exists(SkipRequest.FILE)) {
                 throw e;
             }
             damage = new CorruptLogException(CheckpointFile.PATH, 0, "the file is missing or has a wrong checksum");

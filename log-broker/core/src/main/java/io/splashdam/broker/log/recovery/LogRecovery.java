@@ -92,7 +92,7 @@ final class LogRecovery {
         this.isCacheIntact = lastRun.isCacheIntact;
         this.nowMs = nowMs;
         LogDamage noted = new LogDamage(disk, directory);
-        damage = new FoundDamage(services.isReplicated() ? noted : null);
+        damage = new FoundDamage(services.toleratesDamage() ? noted : null);
         stored = new StoredSegments(disk, directory, damage);
         CheckpointEntry known = lastRun.checkpointOf(CheckpointEntry.Key.of(id));
         if (lastRun.checkpointDamage != null) {
@@ -299,7 +299,7 @@ final class LogRecovery {
     }
 
     private void moveTo(JournalEntry.Part part) throws IOException {
-        if (services.isReplicated() && part.baseOffset() > endOffset) {
+        if (services.toleratesDamage() && part.baseOffset() > endOffset) {
             // An entry is lost, but the segment may still have its batches.
             keepValid(part.baseOffset());
         }

@@ -117,7 +117,7 @@ public final class Recovery {
                 lastLost = each.sequence() - 1;
                 gap = damageAt(each, 0, "expected entry " + lastLost + " before this position, which had been forced"
                         + " to the disk, but it is missing or damaged");
-                if (!services.isReplicated()) {
+                if (!services.toleratesDamage()) {
                     throw gap;
                 }
                 unconfirmed.addAll(recoveries.values());
