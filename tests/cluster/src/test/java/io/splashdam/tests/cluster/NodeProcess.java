@@ -82,8 +82,12 @@ final class NodeProcess {
         port = fixedPort;
     }
 
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
     void requireAlive() {
-        if (!process.isAlive()) {
+        if (!isAlive()) {
             throw new IllegalStateException("Expected " + this + " to run, but it has exited; see " + logFile());
         }
     }

@@ -78,9 +78,9 @@ final class StoredRecords {
     void requireEqualReplicas() throws IOException {
         for (PartitionMetadata partition : cluster.partitions()) {
             Eventually.holds("the replicas of " + partition.topicPartition + " are equal", () -> {
-                byte[] first = bytesOf(partition.replicaIds.get(0), partition.topicPartition);
+                byte[] first = bytesOf(cluster.node(partition.replicaIds.get(0)), partition.topicPartition);
                 for (int replica : partition.replicaIds) {
-                    assertThat(Arrays.mismatch(first, bytesOf(replica, partition.topicPartition)))
+                    assertThat(Arrays.mismatch(first, bytesOf(cluster.node(replica), partition.topicPartition)))
                             .as("position of the first difference on broker %d", replica)
                             .isEqualTo(-1);
                 }
@@ -88,9 +88,10 @@ final class StoredRecords {
         }
     }
 
-    private byte[] bytesOf(int broker, TopicPartition partition) throws IOException {
+    /** Returns the content of all segments of a replica. */
+    static byte[] bytesOf(NodeProcess broker, TopicPartition partition) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (Stream<Path> files = Files.list(cluster.node(broker).directoryOf(partition))) {
+        try (Stream<Path> files = Files.list(broker.directoryOf(partition))) {
             for (Path segment : files.filter(file -> file.toString().endsWith(".log"))
                     .sorted()
                     .toList()) {
