@@ -1,5 +1,6 @@
 package io.splashdam.broker.simulation.cluster;
 
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.cleaner.CleanerConfig;
@@ -36,7 +37,12 @@ final class SimulatedCleaner {
         Partition partition = time.anyOf(candidates);
         PartitionLog log = partition.log();
         LogCleaner cleaner = broker.directory.cleaner();
-        CleanablePart part = cleaner.cleanablePart(log, partition.lastStableOffset(), clock.millis());
+        CleanablePart part;
+        try {
+            part = cleaner.cleanablePart(log, partition.lastStableOffset(), clock.millis());
+        } catch (CorruptLogException e) {
+            return;
+        }
         if (part.from() < part.to() && partition.isCommitted(log.appender().cleaningSnapshot())) {
             proceed(
                     partition,
@@ -55,8 +61,8 @@ final class SimulatedCleaner {
         try {
             isCleaning = cleaning.step();
         } catch (IOException | RuntimeException e) {
-            // As on the cleaner's thread, a failure is expected if the log has been deleted or truncated.
-            if (partition.isClosed()) {
+            // As on the cleaner's thread, a failure is expected if the log has been deleted, truncated or damaged.
+            if (partition.isClosed() || (e instanceof CorruptLogException && !partition.log().damage().isSound())) {
                 return;
             }
             throw e;
