@@ -29,8 +29,9 @@ public final class Main {
      * SPLASHDAM_LOG=on enables it.
      */
     static void chooseLogging(String command) {
-        if (System.getProperty("slf4j.provider") == null) {
-            boolean logs = LOGGING.contains(command) || System.getenv("SPLASHDAM_LOG") != null;
+        boolean logs = LOGGING.contains(command) || System.getenv("SPLASHDAM_LOG") != null;
+        boolean hasOtherBackEnd = logs && Main.class.getResource("/org/slf4j/simple/SimpleLogger.class") == null;
+        if (System.getProperty("slf4j.provider") == null && !hasOtherBackEnd) {
             Class<?> provider = logs ? AdjustableLogging.class : NOP_FallbackServiceProvider.class;
             System.setProperty("slf4j.provider", provider.getName());
             System.setProperty("slf4j.internal.verbosity", "ERROR");
