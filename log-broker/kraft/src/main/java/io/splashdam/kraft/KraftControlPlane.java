@@ -93,7 +93,11 @@ final class KraftControlPlane implements ControlPlane {
         cleanEpoch = mayHaveLostRecords ? PreviousEpoch.NONE : previousEpoch.read();
         var request = Registration.request(config, raft.identity(), Uuid.randomUuid(), cleanEpoch);
         long epoch = Registration.send(request, channel, node.waiting(), cluster.sessionTimeoutMs());
-        previousEpoch.markRegistered(epoch);
+        if (claimsAllRecords()) {
+            previousEpoch.markRegistered(epoch);
+        } else {
+            previousEpoch.markRegisteredUnclean(epoch);
+        }
         session = startSession(epoch, channel);
         MetadataImage image = node.waiting()
                 .until(
@@ -103,7 +107,7 @@ final class KraftControlPlane implements ControlPlane {
                 new DirectoryAssignment(image.cluster().broker(config.nodeId()), raft.image(), node.requests()));
         node.waiting().until(directories.start(image), "the replicas are not assigned to the new data directory yet");
         ClusterImage first = session().images().convert(image);
-        if (!durability.isAllForced(first)) {
+        if (claimsAllRecords() && !durability.isAllForced(first)) {
             previousEpoch.markDurability(false);
         }
         return first;

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Suppresses logging unless a single seed is run ({@code -Dsimulation.seed}). All seeds together would log 300,000
  * lines.
  */
-final class QuietLogging implements BeforeAllCallback, AfterAllCallback {
+public final class QuietLogging implements BeforeAllCallback, AfterAllCallback {
     private final Logger ours = (Logger) LoggerFactory.getLogger("io.splashdam");
     private @Nullable Level before;
 

@@ -54,6 +54,13 @@ final class SimulatedDirectory {
         change(new Change(from, to, seen.get(from)));
     }
 
+    /** Removes an entry from the cache and the disk. */
+    void lose(String name) {
+        seen.remove(name);
+        durable.remove(name);
+        changes.removeIf(each -> name.equals(each.given()));
+    }
+
     private void change(Change change) {
         change.applyTo(seen);
         changes.add(change);

@@ -1,5 +1,9 @@
 package io.splashdam.broker.simulation;
 
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
 import java.io.IOException;
@@ -98,6 +102,45 @@ public final class SimulatedDisk implements Disk {
         return isDown;
     }
 
+    /** Returns the result of an action that no scheduled crash interrupts. */
+    public <T> T uninterrupted(Action<T> action) {
+        long remaining = operationsToCrash;
+        operationsToCrash = Long.MAX_VALUE;
+        try {
+            return action.run();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            operationsToCrash = remaining;
+        }
+    }
+
+    /** Represents something that uses the disk. */
+    public interface Action<T> {
+        T run() throws IOException;
+    }
+
+    /** Returns the files in and below a directory by their paths. */
+    NavigableMap<String, SimulatedFile> files(String directory) {
+        NavigableMap<String, SimulatedFile> files = new TreeMap<>();
+        for (String name : list(directory)) {
+            String path = directory.isEmpty() ? name : directory + '/' + name;
+            files.putAll(node(path) instanceof SimulatedFile file ? Map.of(path, file) : files(path));
+        }
+        return files;
+    }
+
+    /** Makes a file or directory disappear. Those who have opened a file can still use it. */
+    public void lose(String path) {
+        directory(parent(path)).lose(name(path));
+    }
+
+    /** Inverts bits of one byte, in the page cache and on the disk. */
+    public void flip(String path, int position, int mask) {
+        SimulatedFile file = (SimulatedFile) node(path);
+        file.damage(position, new byte[] {(byte) (file.content().get(position) ^ mask)});
+    }
+
     private void operate() {
         if (isDown) {
             throw new SimulatedCrash();
@@ -126,7 +169,7 @@ public final class SimulatedDisk implements Disk {
         return at;
     }
 
-    private static String parent(String path) {
+    static String parent(String path) {
         return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
 

@@ -1,5 +1,7 @@
 package io.splashdam.broker.simulation;
 
+import java.util.List;
+import java.util.ArrayList;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -11,6 +13,7 @@ import java.util.random.RandomGenerator;
  */
 final class SimulatedFile {
     static final int SECTOR_BYTES = 512;
+    private static final int RECENT_WRITES = 4;
 
     private byte[] seen = new byte[SECTOR_BYTES];
     private int seenSize;
@@ -18,6 +21,14 @@ final class SimulatedFile {
     private int durableSize;
     private final BitSet dirty = new BitSet();
     private boolean isSizeDirty;
+    private final List<Write> recentWrites = new ArrayList<>();
+
+    /** Holds what a write has replaced. No later write or truncation has changed its bytes. */
+    record Write(int position, byte[] before) {
+        int end() {
+            return position + before.length;
+        }
+    }
 
     void write(int position, ByteBuffer bytes) {
         int end = position + bytes.remaining();
@@ -26,6 +37,11 @@ final class SimulatedFile {
         }
         if (end > position) {
             dirty.set(position / SECTOR_BYTES, (end - 1) / SECTOR_BYTES + 1);
+            recentWrites.removeIf(each -> each.position() < end && position < each.end());
+            recentWrites.add(new Write(position, Arrays.copyOfRange(seen, position, end)));
+            if (recentWrites.size() > RECENT_WRITES) {
+                recentWrites.remove(0);
+            }
         }
         bytes.get(seen, position, end - position);
         if (end > seenSize) {
@@ -58,7 +74,33 @@ final class SimulatedFile {
             dirty.set(size / SECTOR_BYTES, (seenSize - 1) / SECTOR_BYTES + 1);
             seenSize = size;
             isSizeDirty = true;
+            recentWrites.removeIf(each -> each.end() > size);
         }
+    }
+
+    List<Write> recentWrites() {
+        return recentWrites.stream().filter(each -> each.end() <= seenSize).toList();
+    }
+
+    ByteBuffer content() {
+        return ByteBuffer.wrap(Arrays.copyOf(seen, seenSize));
+    }
+
+    /** Changes existing bytes in the page cache and on the disk. */
+    void damage(int position, byte[] bytes) {
+        for (int i = 0; i < bytes.length && position + i < seenSize; i++) {
+            seen[position + i] = bytes[i];
+            if (position + i < durableSize) {
+                durable[position + i] = bytes[i];
+            }
+        }
+    }
+
+    /** Removes the end of the file from the page cache and the disk. */
+    void cut(int size) {
+        truncate(size);
+        durableSize = Math.min(durableSize, size);
+        durable = Arrays.copyOf(durable, durableSize);
     }
 
     void force() {

@@ -1,5 +1,6 @@
 package io.splashdam.broker.simulation;
 
+import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.Durability;
@@ -74,6 +75,7 @@ final class Simulation {
     private int starts;
     private int cleanings;
     private int crashesInRecovery;
+    private boolean wasInDoubt;
     private Busy busy = Busy.ALL;
 
     /** Marks the simulated threads that are inside an operation. The others continue in the meantime. */
@@ -122,17 +124,71 @@ final class Simulation {
             if (random.nextInt(STEPS / 5) == 0 || steps > STEPS * 2) {
                 disk.crashAfter(random.nextInt(60));
             }
-            try {
-                step();
-            } catch (SimulatedCrash crash) {
-                crashes++;
-                crash();
-            }
+            stepOrCrash();
             steps++;
-            nowMs += random.nextInt(20);
         }
         settle();
         return new Outcome(steps, crashes, crashesInRecovery, starts, disk.failedForces(), cleanings, disk.surprises());
+    }
+
+    private void stepOrCrash() throws IOException {
+        try {
+            step();
+        } catch (SimulatedCrash crash) {
+            crashes++;
+            crash();
+        }
+        nowMs += random.nextInt(20);
+    }
+
+    /**
+     * Continues a finished run with a storage fault. The node must go on as if nothing had happened, or say what is
+     * damaged, which it may only do for files that it cannot rebuild. Returns how it has reacted.
+     */
+    String runWithDamage() throws IOException {
+        steps(random.nextInt(60));
+        List<DiskDamage.Kind> kinds = new ArrayList<>(List.of(DiskDamage.Kind.values()));
+        boolean isRunning = random.nextBoolean();
+        if (isRunning) {
+            kinds.remove(DiskDamage.Kind.MISSING_DIRECTORY);
+        } else if (random.nextBoolean()) {
+            losePower();
+        }
+        DiskDamage.Fault fault = new DiskDamage(disk, random, this::isOs).inject(kinds);
+        wasInDoubt = false;
+        try {
+            steps(isRunning ? random.nextInt(30) : 0);
+            disk.crashAfter(Long.MAX_VALUE);
+            crash();
+            return "unharmed";
+        } catch (CorruptLogException | DirectoryUnusableException e) {
+            requireEssential(fault, e);
+            return "reported";
+        } catch (AssertionError e) {
+            if (!wasInDoubt || !String.valueOf(e.getMessage()).matches(".*where it was .*, but found null .*")) {
+                throw new AssertionError(fault + ": " + e.getMessage(), e);
+            }
+            requireEssential(fault, e);
+            return "warned of a loss";
+        }
+    }
+
+    private void steps(int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            stepOrCrash();
+        }
+    }
+
+    private boolean isOs(String directory) {
+        return expected.entrySet().stream()
+                .anyMatch(each -> directory.endsWith(each.getKey().directoryName())
+                        && each.getValue().durability() == Durability.OS);
+    }
+
+    private static void requireEssential(DiskDamage.@Nullable Fault fault, Throwable reaction) {
+        if (fault == null || fault.isOfDerivedFiles()) {
+            throw new AssertionError("Expected the node to overcome " + fault, reaction);
+        }
     }
 
     /** Finishes without failures, so that every record that was sent is acknowledged. */
@@ -147,6 +203,7 @@ final class Simulation {
         check();
         ring().close();
         directory().close();
+        disconnect();
         start();
     }
 
@@ -577,7 +634,7 @@ final class Simulation {
                     losePower();
                 }
             } catch (IOException e) {
-                if (e instanceof CorruptLogException || !String.valueOf(e).contains("(simulated)")) {
+                if (e instanceof CorruptLogException || !(e + " " + e.getCause()).contains("(simulated)")) {
                     throw e;
                 }
                 disk.restart();
@@ -592,6 +649,7 @@ final class Simulation {
     private void recover() throws IOException {
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
         LogDirectory opened = defect.open(seenDisk, config, clock, random);
+        wasInDoubt |= opened.lastRun().doubt() != null;
         opened.recover(expected, deleted::contains);
         directory = opened;
         ring = InlineRing.manual(opened, RingLimits.of(64, 1 << 20), clock);

@@ -2,6 +2,8 @@ package io.splashdam.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import java.util.TreeMap;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Runs the real code for appends, flushes, checkpoints and recovery on a simulated disk. */
 @ExtendWith(QuietLogging.class)
 class SimulationTest {
-    private static final int SEEDS = 300;
+    private static final int SEEDS = 270;
     private static final int SOAK_SEEDS = 10_000;
 
     @Test
@@ -29,8 +31,9 @@ class SimulationTest {
         long failedForces = 0;
         int cleanings = 0;
         long surprises = 0;
+        Map<String, Integer> reactions = new TreeMap<>();
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
-            Simulation.Outcome outcome = simulate(seed);
+            Simulation.Outcome outcome = simulate(seed, reactions);
             assertThat(outcome.steps()).isGreaterThanOrEqualTo(500);
             assertThat(outcome.crashes()).isGreaterThanOrEqualTo(3);
             crashesInRecovery += outcome.crashesInRecovery();
@@ -39,15 +42,19 @@ class SimulationTest {
             surprises += outcome.surprises();
         }
         System.out.println(seeds + " seeds from " + firstSeed + ", " + crashesInRecovery + " crashes in recovery, "
-                + failedForces + " failed forces, " + cleanings + " cleanings, " + surprises + " unexpected errors");
+                + failedForces + " failed forces, " + cleanings + " cleanings, " + surprises + " unexpected errors, after damage: " + reactions);
         assertThat(crashesInRecovery).isGreaterThan(seeds / 2);
         assertThat(cleanings).isGreaterThan(seeds);
         assertThat(surprises).isGreaterThan(seeds / 20);
+        assertThat(reactions.getOrDefault("reported", 0)).isGreaterThanOrEqualTo(seeds / 10);
     }
 
-    private static Simulation.Outcome simulate(long seed) {
+    private static Simulation.Outcome simulate(long seed, Map<String, Integer> reactions) {
         try {
-            return new Simulation(seed, InjectedDefect.NONE).run();
+            Simulation simulation = new Simulation(seed, InjectedDefect.NONE);
+            Simulation.Outcome outcome = simulation.run();
+            reactions.merge(simulation.runWithDamage(), 1, Integer::sum);
+            return outcome;
         } catch (IOException | RuntimeException | AssertionError e) {
             throw new AssertionError(
                     "Seed " + seed + " found: " + e

@@ -113,6 +113,14 @@ public final class PreviousEpoch {
     }
 
     /**
+     * Sets the epoch of a process that has not claimed its records. Nothing is recorded before the recovery has ended, so
+     * that no later process takes the traces of a power failure for damage.
+     */
+    public synchronized void markRegisteredUnclean(long brokerEpoch) {
+        epoch = brokerEpoch;
+    }
+
+    /**
      * Records the durability of the replicas. Must be called before an image is applied.
      *
      * @param isAllForced may only be true after the recovery, which forces all logs

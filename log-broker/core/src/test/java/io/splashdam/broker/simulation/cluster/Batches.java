@@ -1,5 +1,6 @@
 package io.splashdam.broker.simulation.cluster;
 
+import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.record.BatchBuilder;
@@ -41,16 +42,32 @@ final class Batches {
 
     /** Returns the batches of a log from the one that contains {@code from} to the last one below {@code to}. */
     static List<BatchView> read(PartitionLog log, long from, long to) throws IOException {
+        return read(from, to, offset -> log.read(offset, Integer.MAX_VALUE, to, true));
+    }
+
+    /** Reads like {@link #read(PartitionLog, long, long)}, but the broker does not learn of damage. */
+    static List<BatchView> peek(PartitionLog log, long from, long to) throws IOException {
+        return read(from, to, offset -> LogReader.read(log.segments().all(), log.end(), offset, Integer.MAX_VALUE, to, true));
+    }
+
+    private interface Reader {
+        LogSlice read(long offset) throws IOException;
+    }
+
+    private static List<BatchView> read(long from, long to, Reader reader) throws IOException {
         List<BatchView> batches = new ArrayList<>();
         for (long offset = from; offset < to; ) {
-            ByteBuffer bytes = take(log.read(offset, Integer.MAX_VALUE, to, true));
-            offset = to;
-            for (int at = 0; at < bytes.limit(); ) {
-                BatchView batch = new BatchView().wrap(bytes, at);
-                batches.add(batch);
-                at += batch.sizeBytes();
-                offset = batch.nextOffset();
-            }
+            List<BatchView> next = split(take(reader.read(offset)));
+            batches.addAll(next);
+            offset = next.isEmpty() ? to : next.get(next.size() - 1).nextOffset();
+        }
+        return batches;
+    }
+
+    static List<BatchView> split(ByteBuffer bytes) {
+        List<BatchView> batches = new ArrayList<>();
+        for (int at = 0; at < bytes.limit(); at += batches.get(batches.size() - 1).sizeBytes()) {
+            batches.add(new BatchView().wrap(bytes, at));
         }
         return batches;
     }

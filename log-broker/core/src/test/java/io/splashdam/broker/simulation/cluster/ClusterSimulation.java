@@ -31,13 +31,27 @@ public final class ClusterSimulation {
         run(Long.getLong("simulation.seed", 1_000), Integer.getInteger("simulation.seeds", 2_000));
     }
 
-    /** Runs consecutive seeds. Prints and returns the sums of their events. */
+    /**
+     * Runs consecutive seeds. Prints and returns the sums of their events. With {@code simulation.continue}, it prints
+     * the seeds that fail and goes on.
+     */
     public Map<String, Long> run(long firstSeed, int seeds) {
         Map<String, Long> sums = new TreeMap<>();
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
-            run(seed).counts().forEach((event, count) -> sums.merge(event, count, Long::sum));
+            try {
+                run(seed).counts().forEach((event, count) -> sums.merge(event, count, Long::sum));
+            } catch (AssertionError e) {
+                if (!Boolean.getBoolean("simulation.continue")) {
+                    throw e;
+                }
+                System.out.println(e.getMessage().lines().findFirst().orElse(""));
+                sums.merge("FAILED", 1L, Long::sum);
+            }
         }
-        System.out.println("Seeds " + firstSeed + " to " + (firstSeed + seeds - 1) + " passed: " + sums);
+        System.out.println("Seeds " + firstSeed + " to " + (firstSeed + seeds - 1) + " ended: " + sums);
+        if (sums.containsKey("FAILED")) {
+            throw new AssertionError(sums.get("FAILED") + " seeds have failed");
+        }
         return sums;
     }
 
@@ -49,8 +63,10 @@ public final class ClusterSimulation {
             Workload workload = new Workload(cluster);
             Faults faults = new Faults(cluster);
             time.runFor(FAULTS_MS);
-            faults.end();
-            workload.finish();
+            workload.stop();
+            if (faults.end()) {
+                workload.finish();
+            }
             return new Outcome(time.digest(), time.counts());
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError(

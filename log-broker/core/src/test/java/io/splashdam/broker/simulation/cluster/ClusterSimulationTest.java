@@ -26,6 +26,7 @@ class ClusterSimulationTest {
                 "cleaning",
                 "replica moved",
                 "crash within a step",
+                "healed",
                 "producer replaced",
                 "stable offset checked",
                 "transaction checked")) {

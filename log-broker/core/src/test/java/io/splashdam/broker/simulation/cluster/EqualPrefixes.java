@@ -18,7 +18,7 @@ final class EqualPrefixes implements Invariant {
         return null;
     }
 
-    private static boolean isCopy(BatchView batch, BatchView original, boolean isCompacted) {
+    static boolean isCopy(BatchView batch, BatchView original, boolean isCompacted) {
         return batch.slice().equals(original.slice())
                 || (isCompacted
                         && batch.leaderEpoch() == original.leaderEpoch()

@@ -19,6 +19,7 @@ final class Faults {
     private final Timeline time;
     private final List<Consumer<Machine>> selection = new ArrayList<>();
     private final List<Failure> failures = new ArrayList<>(List.of(Failure.KILL, Failure.POWER_LOSS));
+    private final StorageFaults storage;
     private boolean hasEnded;
 
     Faults(Cluster cluster) {
@@ -46,6 +47,10 @@ final class Faults {
         }
         if (time.oneIn(3)) {
             cluster.setProposalListener(this::onProposal);
+        }
+        storage = new StorageFaults(cluster, this::restart);
+        if (!time.oneIn(3)) {
+            storage.start();
         }
         cluster.network.setFaultsPerMille(time.anyOf(List.of(0, 2, 10, 30)));
         cluster.clients.every(time.between(250, 1_000), () -> {
@@ -86,6 +91,15 @@ final class Faults {
             cluster.controllers.fence(machine.id);
         }
         restartLater(machine);
+    }
+
+    private void restart(Machine machine) {
+        if (time.oneIn(3)) {
+            shutDown(machine);
+        } else {
+            machine.fail(time.oneIn(2) ? Failure.KILL : Failure.POWER_LOSS);
+            restartLater(machine);
+        }
     }
 
     private void crashWithin(Machine machine, int diskOperations) {
@@ -153,7 +167,8 @@ final class Faults {
         return time.between(1, time.anyOf(List.of(200, 1_500, 4_000)));
     }
 
-    void end() {
+    /** Ends the faults. Returns false if a partition has stopped because of damage. */
+    boolean end() {
         hasEnded = true;
         time.trace(() -> "the faults end");
         cluster.network.setFaultsPerMille(0);
@@ -163,5 +178,6 @@ final class Faults {
             machine.setMetadataLag(0);
             machine.start();
         }
+        return storage.finish();
     }
 }

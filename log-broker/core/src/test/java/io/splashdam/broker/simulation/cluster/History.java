@@ -93,6 +93,16 @@ final class History {
         partitions.values().forEach(each -> each.onFailure(broker, failure));
     }
 
+    /** Notes that a broker may have lost flushed records to a storage fault. */
+    void onDamage(int broker) {
+        partitions.values().forEach(each -> each.onFailure(broker, Machine.Failure.DISK_LOSS));
+    }
+
+    /** Returns whether a log in this directory may have {@code durability=os}. */
+    boolean mayBeOs(String directory) {
+        return partitions.values().stream().anyMatch(each -> each.isOs() && directory.endsWith('/' + each.id.directoryName()));
+    }
+
     ClusterImage image() {
         return image;
     }

@@ -1,5 +1,6 @@
 package io.splashdam.broker.simulation.cluster;
 
+import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicImage;
@@ -27,6 +28,8 @@ final class Machine {
     private @Nullable SimulatedBroker broker;
     private long cleanEpoch = Controllers.NO_EPOCH;
     private boolean isAllForced;
+    private boolean claimsAllRecords;
+    private boolean isDamaged;
     private long clockOffsetMs;
     private int metadataLagMs;
     private long deliveredOffset;
@@ -59,6 +62,11 @@ final class Machine {
         process.wrapSteps(step -> () -> runAndCheck(step));
         observer = new ReplicaObserver(cluster.history, id);
         deliveredOffset = -1;
+        if (disk.uninterrupted(this::isJournalInDoubt)) {
+            time.count("journal in doubt", id);
+            cleanEpoch = Controllers.NO_EPOCH;
+        }
+        claimsAllRecords = cleanEpoch != Controllers.NO_EPOCH;
         session = cluster.controllers.register(process, cleanEpoch);
         process.every(200, () -> {
             if (session.isReplaced()) {
@@ -69,12 +77,18 @@ final class Machine {
         });
     }
 
+    /** A real node keeps the directory open from here on. It has the same content when the broker opens it again. */
+    private boolean isJournalInDoubt() throws IOException {
+        LogDirectory directory = LogDirectory.open(disk, SimulatedBroker.directoryConfig(id, time), wallClock(), time.random());
+        return directory.lastRun().doubt() != null;
+    }
+
     private void runAndCheck(Timeline.Step step) throws IOException {
         try {
             step.run();
             if (broker != null && !disk.isDown()) {
                 broker.afterStep();
-                observer.check(broker);
+                observer.check(broker, isDamaged);
             }
         } catch (SimulatedCrash crash) {
             // Handled below, because a future may also have caught it.
@@ -83,7 +97,7 @@ final class Machine {
         if (disk.isDown()) {
             time.count("crash within a step", id);
             onCrash.run();
-        } else if (error != null) {
+        } else if (error != null && !(isDamaged && error.contains("Damage in "))) {
             throw new AssertionError("Expected broker " + id + " to log no error, but: " + error);
         }
     }
@@ -120,9 +134,10 @@ final class Machine {
             }
         }
         if (broker == null) {
-            cleanEpoch = session.brokerEpoch();
+            cleanEpoch = claimsAllRecords ? session.brokerEpoch() : Controllers.NO_EPOCH;
             isAllForced = false;
             broker = new SimulatedBroker(cluster, this, image);
+            cleanEpoch = session.brokerEpoch();
             isAllForced = true;
         }
         isAllForced &= image.topics().stream().noneMatch(this::hasUnforcedReplica);
@@ -145,6 +160,9 @@ final class Machine {
     void fail(Failure failure) {
         time.count(failure.name(), id);
         cluster.history.onFailure(id, failure, broker == null ? List.of() : broker.partitions.all());
+        if (isDamaged) {
+            cluster.history.onDamage(id);
+        }
         process.end();
         broker = null;
         switch (failure) {
@@ -180,6 +198,19 @@ final class Machine {
             process.after(0, () -> session.shutDown(() -> process.after(0, close)));
             process.after(1_000, close);
         }
+    }
+
+    /** Tells the checks that the disk has a storage fault, or has healed. The broker does not learn of it. */
+    void setDamaged(boolean hasFault) {
+        isDamaged = hasFault;
+        if (hasFault) {
+            cluster.history.onDamage(id);
+        }
+    }
+
+    /** Returns whether the process has registered as one that has lost no records. */
+    boolean claimsAllRecords() {
+        return claimsAllRecords;
     }
 
     void setClockOffset(long offsetMs) {

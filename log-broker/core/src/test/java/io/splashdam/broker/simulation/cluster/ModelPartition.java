@@ -72,9 +72,12 @@ final class ModelPartition {
         change(state.isr(), preferred, NONE);
     }
 
-    /** Elects the last leader, although there are eligible ones. */
+    /** Elects the last leader although there are eligible ones, or any replica if it has stepped aside. */
     void electUnclean() {
         eligible.clear();
+        if (aside.contains(lastLeader)) {
+            lastLeader = state.replicas().stream().filter(id -> !aside.contains(id)).findFirst().orElse(lastLeader);
+        }
         elect(lastLeader);
     }
 

@@ -27,6 +27,7 @@ final class PartitionHistory {
     private PartitionImage state;
     private boolean isProtected = true;
     private long deletableTo;
+    private long unreadableTo;
 
     PartitionHistory(TopicIdPartition id, Map<String, String> configs, PartitionImage state) {
         this.id = id;
@@ -55,15 +56,29 @@ final class PartitionHistory {
 
     void onFailure(int broker, Machine.Failure failure) {
         if (failure == Machine.Failure.DISK_LOSS
-                || (failure == Machine.Failure.POWER_LOSS && "os".equals(configs.get("durability")))) {
+                || (failure == Machine.Failure.POWER_LOSS && isOs())) {
             damaged.add(broker);
             durableEnds.remove(broker);
         }
     }
 
+    boolean isOs() {
+        return "os".equals(configs.get("durability"));
+    }
+
     /** Returns false once committed records may be lost. */
     boolean isProtected() {
         return isProtected;
+    }
+
+    /** Notes that the checks could not read the batches below a high watermark from a damaged replica. */
+    void onUnreadable(long highWatermark) {
+        unreadableTo = Math.max(unreadableTo, highWatermark);
+    }
+
+    /** Ends the checks if those batches were deleted before another replica has shown them. */
+    void onObserved(long highWatermark) {
+        isProtected &= committed.end() >= Math.min(highWatermark, unreadableTo);
     }
 
     void allowLoss() {

@@ -1,5 +1,7 @@
 package io.splashdam.broker.simulation.cluster;
 
+import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchView;
@@ -24,6 +26,7 @@ final class ReplicaObserver {
     private final History history;
     private final int brokerId;
     private final Map<PartitionLog, Checked> checked = new HashMap<>();
+    private final Map<PartitionLog, Checked> unreadable = new HashMap<>();
 
     /** The values that the invariants depend on. */
     private record Checked(
@@ -54,14 +57,24 @@ final class ReplicaObserver {
         this.brokerId = brokerId;
     }
 
-    void check(SimulatedBroker broker) throws IOException {
+    /** @param mayBeDamaged whether a replica is skipped if it cannot be read */
+    void check(SimulatedBroker broker, boolean mayBeDamaged) throws IOException {
         for (Partition replica : broker.partitions.all()) {
             Checked before = checked.get(replica.log());
             Checked now = Checked.of(
                     replica, before == null ? history.of(replica.log().id()) : before.partition());
-            if (!now.equals(before)) {
-                checked.put(replica.log(), now);
-                check(observe(broker, before, now));
+            if (!now.equals(before) && !now.equals(unreadable.get(replica.log()))) {
+                try {
+                    check(observe(broker, before, now));
+                    checked.put(replica.log(), now);
+                } catch (CorruptLogException e) {
+                    if (!mayBeDamaged) {
+                        throw e;
+                    }
+                    // The next change is checked together with this one.
+                    unreadable.put(replica.log(), now);
+                    now.partition().onUnreadable(now.highWatermark());
+                }
             }
         }
     }
@@ -72,12 +85,13 @@ final class ReplicaObserver {
         long from = Math.max(isRewritten ? 0 : before.highWatermark(), now.start());
         long stableFrom = Math.max(isRewritten ? 0 : before.stable(), now.start());
         PartitionHistory partition = now.partition();
-        List<BatchView> batches = Batches.read(now.replica().log(), from, now.highWatermark());
+        List<BatchView> batches = Batches.peek(now.replica().log(), from, now.highWatermark());
         for (BatchView batch : batches) {
             if (batch.baseOffset() == partition.committed.end()) {
                 history.onCommitted(partition, batch);
             }
         }
+        partition.onObserved(now.highWatermark());
         if (now.highWatermark() >= partition.committed.promisedEnd()) {
             partition.damaged.remove(brokerId);
         }
@@ -87,6 +101,11 @@ final class ReplicaObserver {
     }
 
     private void check(Invariant.Observation seen) throws IOException {
+        LogDamage damage = seen.replica().log().damage();
+        if (damage.isDamaged() && damage.isIncomplete() && !seen.replica().isLeader()) {
+            // It serves nobody, and does not know its transactions.
+            return;
+        }
         for (Invariant invariant : INVARIANTS) {
             String violation =
                     seen.history().isProtected() || invariant.holdsAfterLoss() ? invariant.findViolation(seen) : null;

@@ -54,10 +54,10 @@ final class SimulatedBroker {
         epoch = machine.session().brokerEpoch();
         clock = machine.wallClock();
         image = registered;
-        var directoryConfig = new LogDirectoryConfig(
-                machine.id, null, 64 << 10, 2, time.between(200, 2_000), time.between(1, 4_000), 1_000, 0);
-        directory =
-                LogDirectory.open(machine.disk(), directoryConfig.inCluster(image.clusterId()), clock, time.random());
+        directory = LogDirectory.open(machine.disk(), directoryConfig(machine.id, time), clock, time.random());
+        if (machine.claimsAllRecords()) {
+            directory.lastRun().expectUnforcedBatches();
+        }
         SimulatedReplication.recover(directory, image, CONFIG);
         ring = InlineRing.manual(directory, RingLimits.of(64, 16 << 20), clock);
         var peers = new SimulatedPeers(cluster, process);
@@ -81,6 +81,11 @@ final class SimulatedBroker {
         process.every(500, ring::stepCheckpoint);
         process.every(1_000, replication::applyRetention);
         process.every(300, new SimulatedCleaner(time, this, clock)::step);
+    }
+
+    static LogDirectoryConfig directoryConfig(int id, Timeline time) {
+        return new LogDirectoryConfig(id, null, 64 << 10, 2, time.between(200, 2_000), time.between(1, 4_000), 1_000, 0)
+                .inCluster(Controllers.CLUSTER_ID);
     }
 
     void onImage(ClusterImage next) throws IOException {

@@ -163,18 +163,27 @@ final class Workload {
         }
     }
 
-    /** Kafka's controller leaves a partition offline if its only eligible leaders have been moved away. */
+    /** Kafka's controller leaves a partition offline if its only eligible leaders have been moved away or lack records. */
     private void electUncleanLeaders() {
         for (PartitionHistory each : cluster.history.existing()) {
             PartitionImage state = each.state();
+            List<Integer> awaited =
+                    state.eligibleLeaders().isEmpty() ? state.lastKnownEligibleLeaders() : state.eligibleLeaders();
             if (state.leader() == PartitionImage.NO_LEADER
-                    && !state.eligibleLeaders().isEmpty()
-                    && Collections.disjoint(state.replicas(), state.eligibleLeaders())) {
-                time.count("unclean election requested", each.id);
+                    && !awaited.isEmpty()
+                    && awaited.stream().allMatch(id -> !state.replicas().contains(id) || refusesToLead(id, each))) {
+                time.count(Collections.disjoint(state.replicas(), awaited) ? "unclean election requested" : "stopped until an unclean election", each.id);
                 each.allowLoss();
                 cluster.controllers.electUncleanLeader(each.id);
             }
         }
+    }
+
+    private boolean refusesToLead(int broker, PartitionHistory partition) {
+        Partition replica = cluster.machine(broker).replica(partition.id);
+        return replica != null
+                && partition.state().asideReplicas().contains(broker)
+                && (replica.log().damage().isIncomplete() || replica.endOffset() == 0);
     }
 
     private void deleteTopic() {
@@ -185,11 +194,15 @@ final class Workload {
         }
     }
 
-    /** Waits until all clients have completed their requests, and checks the result. */
-    void finish() {
+    /** Begins no further requests. */
+    void stop() {
         isStopped = true;
         clients.forEach(Client::stop);
         cluster.clients.every(3_000, this::electUncleanLeaders);
+    }
+
+    /** Waits until all clients have completed their requests, and checks the result. */
+    void finish() {
         for (Client client : clients) {
             // A coordinator that has lost records may be unable to end its transactions.
             cluster.await(
