@@ -1,5 +1,9 @@
 package io.splashdam.broker;
 
+import java.util.Map;
+import java.util.WeakHashMap;
+import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.config.CleaningConfig;
 import io.splashdam.broker.failure.FailureText;
@@ -43,6 +47,9 @@ final class LogCleanerThread implements AutoCloseable {
     /** A follower learns the high watermark only with its next fetch. */
     private static final long COMMIT_TIMEOUT_NS = 2_000_000_000L;
 
+    /** Outlasts the restart of a broker. */
+    private static final long MAX_REPLICA_WAIT_MS = 600_000;
+
     private final LogDirectory directory;
     private final Partitions partitions;
     private final Ring ring;
@@ -53,6 +60,9 @@ final class LogCleanerThread implements AutoCloseable {
 
     /** Logs with an error that was already reported. They are not compacted until the next start. */
     private final Set<PartitionLog> damaged = ConcurrentHashMap.newKeySet();
+
+    /** The monotonic time since which a replica of a log's partition has been out of sync. */
+    private final Map<PartitionLog, Long> underReplicatedSinceMs = new WeakHashMap<>();
 
     private boolean isClosed;
 
@@ -142,7 +152,8 @@ final class LogCleanerThread implements AutoCloseable {
             PartitionLog each = partition.log();
             if (each.config().compact() && !partition.isClosed() && each.damage().isSound() && !damaged.contains(each)) {
                 CleanablePart part = partOf(partition, cleaner, nowMs);
-                if (part != null && cleaner.isDue(each, part)) {
+                boolean isWaiting = waitsForReplica(partition);
+                if (part != null && cleaner.isDue(each, part) && (!isWaiting || part.isOverdue())) {
                     due.add(new Candidate(partition, part));
                 }
             }
@@ -150,6 +161,18 @@ final class LogCleanerThread implements AutoCloseable {
         due.sort(Comparator.comparing((Candidate candidate) -> !candidate.part().isOverdue())
                 .thenComparing(candidate -> -candidate.part().dirtyRatio()));
         return due;
+    }
+
+    /** A replica that returns to a compacted log must copy all of it again, so a short absence defers the cleaning. */
+    private boolean waitsForReplica(Partition partition) {
+        PartitionLog each = partition.log();
+        if (!partition.isUnderReplicated()) {
+            underReplicatedSinceMs.remove(each);
+            return false;
+        }
+        long nowMs = System.nanoTime() / 1_000_000;
+        return nowMs - underReplicatedSinceMs.computeIfAbsent(each, key -> nowMs)
+                < Math.min(MAX_REPLICA_WAIT_MS, each.config().compaction().deleteRetentionMs());
     }
 
     private @Nullable CleanablePart partOf(Partition partition, LogCleaner cleaner, long nowMs) {
@@ -168,9 +191,17 @@ final class LogCleanerThread implements AutoCloseable {
             return false;
         }
         long startNs = System.nanoTime();
+        Expiry expiry = new Expiry(clock.millis(), clock.millis(), partition.deletionsKeptFrom());
+        if (expiry.keptFrom() < partition.log().cleanedTo()) {
+            log.warn(EventLine.of("compaction.limited")
+                    .with("partition", partition)
+                    .with("offset", expiry.keptFrom())
+                    .with("reason", "tombstones and markers are kept for a follower that fetches from this offset")
+                    .toString());
+        }
         LogCleaning cleaning = directory
                 .cleaner()
-                .begin(partition.log(), candidate.part(), view, config.memory(), throttle, clock.millis());
+                .begin(partition.log(), candidate.part(), view, config.memory(), throttle, expiry);
         try {
             // Each step scans, copies or replaces segments.
             while (cleaning.step()) {

@@ -251,6 +251,7 @@ final class Replication implements MetadataListener, AutoCloseable {
 
     private void update(Partition replica, PartitionImage state, ReplicaSettings settings) {
         replica.setTrafficListener(storage.traffic().of(replica.topic()));
+        replica.setUnderReplicated(state.isr().size() < state.replicas().size());
         replica.update(state.isr().contains(image.nodeId()), throttles.select(replica, settings));
     }
 

@@ -52,7 +52,8 @@ final class StateChangeLog {
         long lost = done.kind() == LogAdjustment.Kind.TRUNCATE ? closed.highWatermark() - closed.endOffset() : 0;
         String details =
                 "leader.epoch=" + closed.leaderEpoch() + " from=" + closed.flushedEnd() + " to=" + closed.endOffset()
-                        + " log.start=" + closed.startOffset() + (lost > 0 ? " lost.committed.offsets=" + lost : "");
+                        + " log.start=" + closed.startOffset() + (lost > 0 ? " lost.committed.offsets=" + lost : "")
+                        + (done.kind() == LogAdjustment.Kind.COPY_AGAIN ? " reason=compacted" : "");
         EventLine line = EventLine.of("replica.truncated").with("partition", closed);
         if (lost > 0) {
             log.warn("{} {}", line, details);

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>The newest record of each key is kept.
  * <li>Tombstones are kept until the delete horizon of their batch, which the first cleaning sets (KIP-534). The same
- * applies to transaction markers whose transaction has no records left.
+ * applies to transaction markers whose transaction has no records left. Unlike in Kafka, {@link Expiry} can keep both
+ * for longer.
  * <li>The last batch of each producer and the last batch of the cleaned part are kept, if necessary without records.
  * </ul>
  *
@@ -34,8 +35,8 @@ public final class BatchFilter {
     private final Transactions.OpenProducers open = new Transactions.OpenProducers();
     private final Map<Long, LastRecord> producers;
     private final long end;
-    private final long nowMs;
-    private final long deleteRetentionMs;
+    private final Expiry expiry;
+    private final long horizonMs;
     private final RecordCursor cursor = RecordCursor.skippingDamage();
     private final BatchRewriter rewriter = new BatchRewriter();
     private final BitSet survivors = new BitSet();
@@ -54,14 +55,14 @@ public final class BatchFilter {
             Transactions transactions,
             Map<Long, LastRecord> producers,
             long end,
-            long nowMs,
+            Expiry expiry,
             long deleteRetentionMs) {
         this.keys = keys;
         this.aborted = transactions.abortedBatches();
         this.producers = producers;
         this.end = end;
-        this.nowMs = nowMs;
-        this.deleteRetentionMs = deleteRetentionMs;
+        this.expiry = expiry;
+        this.horizonMs = expiry.latestNowMs() + Math.min(deleteRetentionMs, Long.MAX_VALUE - expiry.latestNowMs());
     }
 
     /** Specifies what happens to a batch. */
@@ -110,11 +111,11 @@ public final class BatchFilter {
             return BatchRetention.KEEP;
         }
         if (!batch.hasDeleteHorizon() && batch.count() > 0) {
-            return rewriteAll(batch, nowMs + deleteRetentionMs);
+            return rewriteAll(batch);
         }
         // Unlike Kafka, the marker is kept in the batch, because recovery needs it to restore the producer's epoch.
         boolean isNeeded = isLastOfProducer(batch) || batch.nextOffset() == end;
-        return isHorizonPassed(batch) && !isNeeded ? drop(batch) : BatchRetention.KEEP;
+        return hasExpired(batch) && !isNeeded ? drop(batch) : BatchRetention.KEEP;
     }
 
     private BatchRetention decideRecords(BatchView batch) {
@@ -122,7 +123,7 @@ public final class BatchFilter {
         if (batch.count() == 0 || aborted.isAborted(batch)) {
             return dropOrEmpty(batch);
         }
-        boolean keepsTombstones = !batch.hasDeleteHorizon() || !isHorizonPassed(batch);
+        boolean keepsTombstones = !batch.hasDeleteHorizon() || !hasExpired(batch);
         int kept = 0;
         boolean hasTombstone = false;
         survivors.clear();
@@ -143,7 +144,7 @@ public final class BatchFilter {
             return BatchRetention.KEEP;
         }
         removedRecords += batch.count() - kept;
-        rewriter.begin(batch, needsHorizon ? nowMs + deleteRetentionMs : NO_HORIZON);
+        rewriter.begin(batch, needsHorizon ? horizonMs : NO_HORIZON);
         cursor.restart();
         for (int index = 0; cursor.next(); index++) {
             if (survivors.get(index)) {
@@ -163,7 +164,7 @@ public final class BatchFilter {
         return key != null && (record.hasValue() || keepsTombstones) && record.offset() >= keys.get(key);
     }
 
-    private BatchRetention rewriteAll(BatchView batch, long horizonMs) {
+    private BatchRetention rewriteAll(BatchView batch) {
         rewriter.begin(batch, horizonMs);
         cursor.open(batch);
         while (cursor.next()) {
@@ -173,9 +174,9 @@ public final class BatchFilter {
         return BatchRetention.REWRITE;
     }
 
-    /** Returns whether the delete horizon has passed. A batch with a delete horizon stores it as its base timestamp. */
-    private boolean isHorizonPassed(BatchView batch) {
-        return batch.baseTimestamp() <= nowMs;
+    /** Returns whether tombstones or a marker may be removed. A batch stores its delete horizon as its base timestamp. */
+    private boolean hasExpired(BatchView batch) {
+        return batch.baseTimestamp() <= expiry.earliestNowMs() && batch.nextOffset() <= expiry.keptFrom();
     }
 
     private BatchRetention dropOrEmpty(BatchView batch) {

@@ -6,6 +6,7 @@
  *   Transactions    which transactions in this part were aborted
  *   DirtyScan       reads the dirty batches and stores the newest offset of each key in KeyOffsets
  *   BatchFilter     reads all batches of the part; keeps, rewrites or drops each
+ *   Expiry          which tombstones and transaction markers may be removed
  *   SegmentGroups   which segments are merged into one
  * </pre>
  *

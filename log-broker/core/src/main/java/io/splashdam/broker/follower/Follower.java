@@ -23,6 +23,7 @@ final class Follower {
     private final long minFetchOffset;
     private final Backoff backoff = new Backoff();
     private final BatchView view = new BatchView();
+    private final FullCopy fullCopy;
     private long leaderHighWatermark = Long.MAX_VALUE;
     private long readUntilMs = Long.MIN_VALUE;
 
@@ -41,6 +42,7 @@ final class Follower {
     Follower(Partition partition, long minFetchOffset) {
         this.partition = partition;
         this.minFetchOffset = minFetchOffset;
+        fullCopy = new FullCopy(minFetchOffset > 0);
     }
 
     Partition partition() {
@@ -59,6 +61,8 @@ final class Follower {
     /** Reports only flushed records, so that a committed record is durable on every in-sync replica. */
     Position position(int maxBytes, long nowMs) {
         long end = partition.flushedEnd();
+        // A transaction can still be open although its records have been deleted.
+        fullCopy.onRequest(end == partition.startOffset() && partition.committed().lastStableOffset() == end, nowMs);
         return new Position(
                 partition.log().id(),
                 partition.leaderEpoch(),
@@ -77,11 +81,18 @@ final class Follower {
         return nowMs < readUntilMs;
     }
 
-    Action decide(Fetched fetched) {
+    /** Notes that a request has failed. */
+    void onUnanswered() {
+        fullCopy.end();
+    }
+
+    Action decide(Fetched fetched, long nowMs) {
         if (fetched instanceof Records records) {
             count(records);
-            return onRecords(records);
+            Action action = onRecords(records);
+            return fullCopy.isRunning(nowMs) ? whileCopying(action, records) : requireComplete(action, records);
         }
+        fullCopy.end();
         if (fetched instanceof Diverged diverged) {
             return onDiverged(diverged.end());
         }
@@ -92,6 +103,37 @@ final class Follower {
         return error == ErrorCode.KAFKA_STORAGE_ERROR && partition.log().damage().isIncomplete()
                 ? new UseAside()
                 : new Retry(error.name());
+    }
+
+    private Action whileCopying(Action action, Records fetched) {
+        if (partition.isInSync() && partition.flushedEnd() >= fetched.highWatermark()) {
+            fullCopy.end();
+        }
+        return action;
+    }
+
+    /** Replaces an action that would pass over compacted records. Only committed records are compacted. */
+    private Action requireComplete(Action action, Records fetched) {
+        boolean isCompacted = action instanceof Append append
+                ? lacksRecords(append.records().batches())
+                : action instanceof Adjust adjust && adjust.adjustment().kind() == Kind.SKIP;
+        if (!isCompacted) {
+            return action;
+        }
+        return partition.isInSync()
+                ? new Retry("the leader lacks records after offset " + partition.flushedEnd())
+                : adjust(Kind.COPY_AGAIN, fetched.logStartOffset(), 0);
+    }
+
+    private boolean lacksRecords(ByteBuffer batches) {
+        long nextOffset = partition.flushedEnd();
+        for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
+            nextOffset += view.wrap(batches, at).count();
+            if (view.nextOffset() > nextOffset) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void count(Records fetched) {
@@ -149,7 +191,7 @@ final class Follower {
             return adjust(Kind.RESTART, view.baseOffset(), end);
         }
         if (view.lastOffset() - end > Integer.MAX_VALUE) {
-            return adjust(isEmpty ? Kind.RESTART : Kind.SKIP, view.baseOffset(), 0);
+            return adjust(isEmpty ? Kind.RESTART : Kind.SKIP, view.baseOffset(), view.baseOffset());
         }
         return new Retry(
                 "the batch at offset " + view.baseOffset() + " does not continue the log, which ends at " + end);

@@ -10,7 +10,8 @@ import java.io.IOException;
  * @param partition the replica, which is no longer being fetched
  * @param kind what happens to the existing records
  * @param offset the new log end offset
- * @param minFetchOffset the lowest offset to fetch from afterwards, because the leader's log starts there
+ * @param minFetchOffset the lowest offset to fetch from afterwards, because the leader has no records before it,
+ *     or 0. The replica then continues a copy from the start of the leader's log
  */
 public record LogAdjustment(Partition partition, Kind kind, long offset, long minFetchOffset) {
     /** Specifies what happens to the existing records. */
@@ -19,6 +20,8 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
         TRUNCATE,
         /** All records are removed. */
         RESTART,
+        /** All records are removed, because the leader may have removed tombstones or markers for them (ADR 77). */
+        COPY_AGAIN,
         /** All records are kept, and a gap follows them. */
         SKIP,
         /** The segments from the first damaged one on are set aside. The offset is that of the damage. */
@@ -29,7 +32,7 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
     public LogCheckpoint.Truncation plan() throws IOException {
         return switch (kind) {
             case TRUNCATE -> partition.log().truncator().planTruncation(offset);
-            case RESTART -> partition.log().truncator().planRestart(offset);
+            case RESTART, COPY_AGAIN -> partition.log().truncator().planRestart(offset);
             case SKIP -> partition.log().truncator().planSkip(offset);
             case SET_ASIDE -> partition.log().truncator().planSetAside();
         };

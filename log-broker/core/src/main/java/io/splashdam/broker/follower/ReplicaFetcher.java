@@ -161,6 +161,7 @@ public final class ReplicaFetcher {
             if (backoff.onFailure(services.scheduler().nowMs())) {
                 report("all", reason);
             }
+            followers.values().forEach(Follower::onUnanswered);
             disconnect();
             wakeUp();
         }
@@ -179,7 +180,7 @@ public final class ReplicaFetcher {
         partitions.forEach((id, fetched) -> {
             Follower follower = followers.get(id);
             if (follower != null && !follower.partition().isClosed()) {
-                act(answered, follower, follower.decide(fetched), adjustments);
+                act(answered, follower, follower.decide(fetched, services.scheduler().nowMs()), adjustments);
             }
         });
         if (!adjustments.isEmpty()) {

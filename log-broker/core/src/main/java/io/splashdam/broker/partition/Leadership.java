@@ -151,6 +151,11 @@ public final class Leadership {
         return replicas.nearestReplica(rack, offset);
     }
 
+    /** Returns the lowest offset from which a follower may continue without copying the log again. */
+    public synchronized long lowestFetchOffset() {
+        return replicas.lowestFetchOffset(nowMs());
+    }
+
     /** Returns the number of appends that wait for the followers. */
     public synchronized int waitingAppends() {
         return appends.size();

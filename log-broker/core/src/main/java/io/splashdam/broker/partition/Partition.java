@@ -45,6 +45,7 @@ public final class Partition {
     private final @Nullable Leadership leadership;
     private volatile @Nullable ReplicationThrottle throttle;
     private volatile boolean isInSync;
+    private volatile boolean isUnderReplicated;
     private volatile boolean wasRead;
     private volatile boolean closed;
 
@@ -127,6 +128,16 @@ public final class Partition {
         return isInSync;
     }
 
+    /** Notes whether the metadata of the cluster lists any replica as out of sync. */
+    public void setUnderReplicated(boolean isUnderReplicated) {
+        this.isUnderReplicated = isUnderReplicated;
+    }
+
+    /** Returns whether any replica of the partition is out of sync. */
+    public boolean isUnderReplicated() {
+        return isUnderReplicated;
+    }
+
     /** Returns the throttle that the replication of this replica counts towards, or null if there is none. */
     public @Nullable ReplicationThrottle throttle() {
         return throttle;
@@ -143,6 +154,17 @@ public final class Partition {
      */
     public boolean isCommitted(CleaningSnapshot snapshot) {
         return !isReplicated || highWatermark() >= snapshot.endOffset();
+    }
+
+    /**
+     * Returns the offset from which a cleaning that starts now must keep tombstones and transaction markers (ADR 77). A
+     * follower may have copied the records that they refer to, or may still copy those that have not been cleaned yet.
+     */
+    public long deletionsKeptFrom() {
+        if (!isReplicated) {
+            return Long.MAX_VALUE;
+        }
+        return Math.min(log.cleanedTo(), leadership == null ? Long.MAX_VALUE : leadership.lowestFetchOffset());
     }
 
     /** Returns the high watermark together with its last stable offset. */

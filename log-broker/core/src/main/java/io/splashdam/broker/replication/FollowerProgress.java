@@ -46,6 +46,10 @@ final class FollowerProgress {
         return previouslyFetchedMs >= timeMs;
     }
 
+    long fetchedMs() {
+        return fetchedMs;
+    }
+
     long brokerEpoch() {
         return brokerEpoch;
     }

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * of the old or the new set, so the high watermark waits for both (KIP-497). Not thread-safe.
  */
 public final class InSyncReplicas {
+    /** The time after a follower's last fetch for which the leader keeps its tombstones and markers (ADR 77). */
+    public static final long DELETIONS_KEPT_MS = 600_000;
+
     private final UUID topicId;
     private final int partition;
     private final long epochStartOffset;
@@ -253,6 +256,14 @@ public final class InSyncReplicas {
             }
         }
         return offset;
+    }
+
+    /** Returns the lowest offset that a follower has fetched from recently, or {@code Long.MAX_VALUE}. */
+    public long lowestFetchOffset(long nowMs) {
+        return followers.values().stream()
+                .filter(follower -> follower.fetchedMs() >= nowMs - DELETIONS_KEPT_MS)
+                .mapToLong(FollowerProgress::endOffset)
+                .reduce(Long.MAX_VALUE, Math::min);
     }
 
     /** Returns whether fewer replicas are in sync than required. */

@@ -195,7 +195,7 @@ final class CompactedLog {
             }
         }
         BatchFilter filter =
-                new BatchFilter(keys, transactions, everything.lastRecords(), scan.end(), nowMs, deleteRetentionMs);
+                new BatchFilter(keys, transactions, everything.lastRecords(), scan.end(), Expiry.at(nowMs), deleteRetentionMs);
         List<ByteBuffer> kept = new ArrayList<>();
         int changed = 0;
         for (BatchView batch : views()) {

@@ -103,6 +103,16 @@ class InSyncReplicasTest {
     }
 
     @Test
+    void tombstonesAreKeptForAFollowerUntilItHasBeenSilentForTenMinutes() {
+        var replicas = leader(2, 1, 2);
+        replicas.onFetch(fetch(3, 40), 100, 0);
+        replicas.onFetch(fetch(2, 100), 100, 600_000);
+
+        assertThat(replicas.lowestFetchOffset(600_000)).isEqualTo(40);
+        assertThat(replicas.lowestFetchOffset(600_001)).isEqualTo(100);
+    }
+
+    @Test
     void oneFetchAfterAPauseDoesNotConfirmTheLeader() {
         var replicas = leader(1, 1, 2);
         replicas.onFetch(fetch(2, 100), 100, 0);

@@ -1,6 +1,7 @@
 package io.splashdam.broker.simulation;
 
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.Durability;
@@ -470,7 +471,7 @@ final class Simulation {
         CleanerConfig memory = new CleanerConfig(random.nextInt(3) == 0 ? 24 * 12 : 1 << 16, 1024);
         cleaning = directory()
                 .cleaner()
-                .begin(log, part, log.appender().cleaningSnapshot(), memory, LogCleaning.Throttle.UNLIMITED, nowMs);
+                .begin(log, part, log.appender().cleaningSnapshot(), memory, LogCleaning.Throttle.UNLIMITED, Expiry.at(nowMs));
     }
 
     private void addTopic() {

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.cleaner;
 
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.log.CleaningSnapshot;
 import io.splashdam.broker.log.LogServices;
@@ -65,8 +66,8 @@ public final class LogCleaner {
             CleaningSnapshot view,
             CleanerConfig config,
             LogCleaning.Throttle throttle,
-            long nowMs) {
-        return new LogCleaning(log, services, checkpointer, part, view, config, throttle, nowMs);
+            Expiry expiry) {
+        return new LogCleaning(log, services, checkpointer, part, view, config, throttle, expiry);
     }
 
     /** Stores up to which offset the log has been cleaned. */

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.cleaner;
 
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.compaction.BatchFilter;
 import io.splashdam.broker.compaction.CleanablePart;
@@ -46,7 +47,7 @@ public final class LogCleaning {
     private final CleaningSnapshot view;
     private final CleanerConfig config;
     private final Throttle throttle;
-    private final long nowMs;
+    private final Expiry expiry;
     private final List<Segment[]> groups = new ArrayList<>();
     private @Nullable BatchFilter filter;
     private @Nullable CleanedFile written;
@@ -81,7 +82,7 @@ public final class LogCleaning {
             CleaningSnapshot view,
             CleanerConfig config,
             Throttle throttle,
-            long nowMs) {
+            Expiry expiry) {
         this.log = log;
         this.services = services;
         this.checkpointer = checkpointer;
@@ -89,7 +90,7 @@ public final class LogCleaning {
         this.view = view;
         this.config = config;
         this.throttle = throttle;
-        this.nowMs = nowMs;
+        this.expiry = expiry;
     }
 
     /** Returns the log that is being cleaned. */
@@ -200,7 +201,7 @@ public final class LogCleaning {
                 transactions,
                 view.producers(),
                 end,
-                nowMs,
+                expiry,
                 log.config().compaction().deleteRetentionMs());
         if (end > part.from()) {
             plan();

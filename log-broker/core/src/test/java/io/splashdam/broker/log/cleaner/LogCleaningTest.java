@@ -2,6 +2,7 @@ package io.splashdam.broker.log.cleaner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.LogConfig;
@@ -63,7 +64,7 @@ class LogCleaningTest {
                 logFixture.log.appender().cleaningSnapshot(),
                 MEMORY,
                 LogCleaning.Throttle.UNLIMITED,
-                NOW_MS);
+                Expiry.at(NOW_MS));
         while (cleaning.step()) {
             // Runs until the cleaning has ended.
         }
@@ -195,7 +196,7 @@ class LogCleaningTest {
                 logFixture.log.appender().cleaningSnapshot(),
                 MEMORY,
                 LogCleaning.Throttle.UNLIMITED,
-                NOW_MS);
+                Expiry.at(NOW_MS));
         cleaning.step();
         cleaning.step();
 

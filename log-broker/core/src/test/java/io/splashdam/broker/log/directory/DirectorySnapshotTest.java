@@ -2,6 +2,7 @@ package io.splashdam.broker.log.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.backup.BackupFile;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.LogConfig;
@@ -85,7 +86,7 @@ class DirectorySnapshotTest {
                 fixture.log.appender().cleaningSnapshot(),
                 new CleanerConfig(1 << 20, 4096),
                 LogCleaning.Throttle.UNLIMITED,
-                NOW_MS);
+                Expiry.at(NOW_MS));
         while (cleaning.step()) {
             // Runs until the cleaning has ended.
         }

@@ -2,6 +2,7 @@ package io.splashdam.broker.log.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.LogConfig;
@@ -158,7 +159,7 @@ class OffsetsByTimeTest {
                 logFixture.log.appender().cleaningSnapshot(),
                 memory,
                 LogCleaning.Throttle.UNLIMITED,
-                2_000_000);
+                Expiry.at(2_000_000));
         while (cleaning.step()) {
             // Runs until the cleaning has ended.
         }

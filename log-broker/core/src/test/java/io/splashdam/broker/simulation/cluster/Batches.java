@@ -19,19 +19,26 @@ final class Batches {
 
     private Batches() {}
 
-    /** Builds a batch of one to four records with unique values. Keys repeat often, so that compaction leaves gaps. */
+    /**
+     * Builds a batch of one to four records. The last has a unique value, and the others may be tombstones.
+     * Keys repeat often, so that compaction leaves gaps.
+     */
     static ByteBuffer random(Cluster cluster, BatchBuilder builder) {
         Timeline time = cluster.time;
         builder.begin(ByteBuffer.allocate(512));
         for (int count = time.between(1, 4); count > 0; count--) {
             long id = cluster.nextId();
+            // Some keys are only used for a second, so that their last record can be a tombstone.
+            long number = time.oneIn(3) ? -1 - time.nowMs() / 1_000 : time.between(1, KEYS);
             byte[] key = ByteBuffer.allocate(Long.BYTES)
-                    .putLong(time.oneIn(20) ? id : time.between(1, KEYS))
+                    .putLong(time.oneIn(20) ? id : number)
                     .array();
             builder.append(
                     Cluster.START_WALL_MS + time.nowMs(),
                     key,
-                    ByteBuffer.allocate(time.between(8, 60)).putLong(id).array());
+                    count > 1 && time.oneIn(2)
+                            ? null
+                            : ByteBuffer.allocate(time.between(8, 60)).putLong(id).array());
         }
         return builder.build();
     }

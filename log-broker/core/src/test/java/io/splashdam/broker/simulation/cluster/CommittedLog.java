@@ -87,6 +87,12 @@ final class CommittedLog {
         return to;
     }
 
+    /** Returns the marker that has ended the transaction of a batch, or null. */
+    @Nullable
+    BatchView markerOf(BatchView batch) {
+        return markers.get(batch.baseOffset());
+    }
+
     /** Returns whether a {@code read_committed} consumer gets the records of a batch. */
     boolean isVisible(BatchView batch) {
         BatchView marker = markers.get(batch.baseOffset());

@@ -29,6 +29,7 @@ final class Faults {
                 this::crash,
                 machine -> crashWithin(machine, 60),
                 this::shutDown,
+                this::stayAway,
                 this::pause,
                 this::cutLink,
                 machine -> partitionNetwork(),
@@ -110,6 +111,18 @@ final class Faults {
 
     private void shutDown(Machine machine) {
         machine.shutDown(() -> restartLater(machine));
+    }
+
+    /** Lasts long enough for the others to remove tombstones and markers. */
+    private void stayAway(Machine machine) {
+        time.count("long absence", machine.id);
+        int durationMs = time.between(3_000, 8_000);
+        if (time.oneIn(2)) {
+            cluster.machines.forEach(each -> cut(machine.id, each.id, durationMs));
+        } else {
+            machine.fail(Failure.KILL);
+            time.after(durationMs, machine::start);
+        }
     }
 
     private void restartLater(Machine machine) {

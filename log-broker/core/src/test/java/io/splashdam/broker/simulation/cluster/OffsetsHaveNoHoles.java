@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a replica has every record from its start to its high watermark, unless compaction may remove it. */
+/**
+ * Checks that a replica has every record from its start to its high watermark, unless compaction may remove it.
+ * {@link DeletionsAreKept} checks the tombstones and markers that have expired.
+ */
 final class OffsetsHaveNoHoles implements Invariant {
     @Override
     public @Nullable String findViolation(Observation seen) {
@@ -39,6 +42,8 @@ final class OffsetsHaveNoHoles implements Invariant {
         return seen.replica().log().config().compact()
                 && missing.stream()
                         .allMatch(each ->
-                                each.offset() < seen.from() || seen.committed().isObsolete(original, each));
+                                each.offset() < seen.from()
+                                        || (original.isControl() || each.value() == null) && seen.history().mayExpire()
+                                        || !original.isControl() && seen.committed().isObsolete(original, each));
     }
 }

@@ -81,6 +81,11 @@ final class PartitionHistory {
         isProtected &= committed.end() >= Math.min(highWatermark, unreadableTo);
     }
 
+    /** Returns whether tombstones and markers can expire within a run. */
+    boolean mayExpire() {
+        return configs.containsKey("delete.retention.ms");
+    }
+
     void allowLoss() {
         isProtected = false;
     }

@@ -19,6 +19,7 @@ final class ReplicaObserver {
             new EqualPrefixes(),
             new NoAcknowledgedRecordLost(),
             new OffsetsHaveNoHoles(),
+            new DeletionsAreKept(),
             new LastStableOffsetIsCorrect(),
             new ConsumersSeeCommittedTransactions(),
             new SequencesContinue());

@@ -51,10 +51,18 @@ final class Script {
 
     /** Writes a record without a timestamp to the leader, and waits for the response. */
     ErrorCode write(AppendRule acks, String key) {
-        BatchBuilder builder = new BatchBuilder();
+        return write(acks, new BatchBuilder(), key, new byte[1]);
+    }
+
+    /** Writes a record with the producer that the builder has. */
+    ErrorCode write(AppendRule acks, BatchBuilder builder, String key, byte @Nullable [] value) {
         builder.begin(ByteBuffer.allocate(128));
-        builder.append(-1, key.getBytes(UTF_8), new byte[1]);
-        var request = new ServedProduce.Request(NAME, builder.build(), acks, null);
+        builder.append(-1, key.getBytes(UTF_8), value);
+        return write(acks, builder.build());
+    }
+
+    ErrorCode write(AppendRule acks, ByteBuffer batch) {
+        var request = new ServedProduce.Request(NAME, batch, acks, null);
         CompletableFuture<ErrorCode> response =
                 ServedProduce.serve(leader(), cluster.history, request).toCompletableFuture();
         cluster.await("the leader responds", response::isDone);

@@ -1,6 +1,7 @@
 package io.splashdam.broker.simulation.cluster;
 
 import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.cleaner.CleanerConfig;
@@ -52,7 +53,7 @@ final class SimulatedCleaner {
                             log.appender().cleaningSnapshot(),
                             MEMORY,
                             LogCleaning.Throttle.UNLIMITED,
-                            clock.millis()));
+                            new Expiry(clock.millis(), clock.millis(), partition.deletionsKeptFrom())));
         }
     }
 

@@ -1,0 +1,45 @@
+package io.splashdam.broker.follower;
+
+import io.splashdam.broker.replication.InSyncReplicas;
+
+/**
+ * Tracks whether a follower is copying a log from its start, from one leader and without an interruption. Only then can
+ * it accept that the leader has compacted records before they were fetched. Otherwise a tombstone or a transaction marker
+ * for one of the follower's records may be among them (ADR 77). Not thread-safe.
+ */
+final class FullCopy {
+    /** The margin covers clocks that run at different speeds. */
+    private static final long MAX_PAUSE_MS = InSyncReplicas.DELETIONS_KEPT_MS / 2;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private boolean isRunning;
+    private long requestedMs = NEVER;
+
+    /** The time of the request before the current one. The leader has seen that one. */
+    private long confirmedMs = NEVER;
+
+    FullCopy(boolean isRunning) {
+        this.isRunning = isRunning;
+    }
+
+    /**
+     * Notes a fetch request.
+     *
+     * @param isEmpty whether the follower has nothing that a tombstone or a marker could refer to
+     */
+    void onRequest(boolean isEmpty, long nowMs) {
+        confirmedMs = isEmpty ? NEVER : requestedMs;
+        requestedMs = nowMs;
+        isRunning = isEmpty || isRunning(nowMs);
+    }
+
+    /** Ends the copy, because it is complete, or because the leader may not have seen a request. */
+    void end() {
+        isRunning = false;
+    }
+
+    boolean isRunning(long nowMs) {
+        return isRunning && confirmedMs >= nowMs - MAX_PAUSE_MS;
+    }
+}

@@ -1,0 +1,96 @@
+package io.splashdam.broker.simulation.cluster;
+
+import static io.splashdam.broker.partition.AppendRule.ACKS_ALL;
+import static io.splashdam.broker.simulation.cluster.Machine.Failure.KILL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Tag;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.partition.AppendRule;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.EndTransactionMarker;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Lets the replicas 1 and 2 remove tombstones and transaction markers while replica 3 is away. */
+class AbsentReplicaTest {
+    private final Script script =
+            new Script(List.of(1, 2, 3), 2, Map.of("cleanup.policy", "compact", "delete.retention.ms", "100"));
+
+    @Test
+    void aDeletedKeyDoesNotReturnAfterRestartsAndElections() throws IOException {
+        script.commit("deleted", "kept");
+        script.fail(3, KILL);
+        script.write(ACKS_ALL, new BatchBuilder(), "deleted", null);
+        compactRepeatedly();
+        assertThat(script.keysOn(2)).doesNotContain("deleted");
+        script.fail(1, KILL);
+
+        script.heal();
+
+        assertThat(script.keysOn(3)).contains("kept").doesNotContain("deleted");
+    }
+
+    @Test
+    void anAbortedRecordIsNotCommittedByALaterMarker() throws IOException {
+        writeInTransaction(0, "aborted");
+        script.fail(3, KILL);
+        endTransaction(0, false);
+        writeInTransaction(1, "committed");
+        endTransaction(1, true);
+        compactRepeatedly();
+
+        script.heal();
+
+        assertThat(script.keysOn(3)).contains("committed").doesNotContain("aborted");
+    }
+
+    @Test
+    @Tag("soak")
+    void tombstonesAreKeptOnlyForAWhileAfterTheLastFetchOfAFollower() throws IOException {
+        script.commit("deleted", "kept");
+        script.isolate(3);
+        script.write(ACKS_ALL, new BatchBuilder(), "deleted", null);
+        compactRepeatedly();
+        assertThat(script.keysOn(1)).containsOnlyOnce("deleted");
+
+        script.cluster.time.runFor(600_000);
+        compactRepeatedly();
+
+        assertThat(script.keysOn(1)).doesNotContain("deleted");
+        script.heal();
+        assertThat(script.keysOn(3)).contains("kept").doesNotContain("deleted");
+    }
+
+    @Test
+    void aFollowerThatHasMissedNothingKeepsItsLog() {
+        script.commit("kept");
+        compactRepeatedly();
+        script.fail(3, KILL);
+        script.commit("later");
+
+        script.heal();
+
+        assertThat(script.replica(3).log().truncator().count()).isZero();
+    }
+
+    private void writeInTransaction(int epoch, String key) {
+        BatchBuilder builder = new BatchBuilder().producer(7, (short) epoch, 0).transactional(true);
+        assertThat(script.write(AppendRule.VERIFIED_V2, builder, key, new byte[1])).isEqualTo(ErrorCode.NONE);
+    }
+
+    private void endTransaction(int epoch, boolean isCommit) {
+        ByteBuffer marker = new EndTransactionMarker(isCommit, 0).toBatch(7, (short) (epoch + 1), 0);
+        assertThat(script.write(AppendRule.MARKER_V2, marker)).isEqualTo(ErrorCode.NONE);
+    }
+
+    private void compactRepeatedly() {
+        for (int round = 0; round < 5; round++) {
+            script.commit("other", "other", "other");
+            script.cluster.time.runFor(3_000);
+        }
+    }
+}
