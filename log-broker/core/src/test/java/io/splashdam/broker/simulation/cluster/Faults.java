@@ -21,6 +21,7 @@ final class Faults {
     private final List<Failure> failures = new ArrayList<>(List.of(Failure.KILL, Failure.POWER_LOSS));
     private final StorageFaults storage;
     private boolean hasEnded;
+    private long calmUntilMs;
 
     Faults(Cluster cluster) {
         this.cluster = cluster;
@@ -55,7 +56,7 @@ final class Faults {
         }
         cluster.network.setFaultsPerMille(time.anyOf(List.of(0, 2, 10, 30)));
         cluster.clients.every(time.between(250, 1_000), () -> {
-            if (!hasEnded) {
+            if (!hasEnded && time.nowMs() >= calmUntilMs) {
                 time.anyOf(selection).accept(time.anyOf(cluster.machines));
             }
         });
@@ -113,11 +114,14 @@ final class Faults {
         machine.shutDown(() -> restartLater(machine));
     }
 
-    /** Lasts long enough for the others to remove tombstones and markers. */
+    /** Lasts long enough for the others to remove tombstones and markers, which they rarely do under further faults. */
     private void stayAway(Machine machine) {
         time.count("long absence", machine.id);
-        int durationMs = time.between(3_000, 8_000);
+        int durationMs = time.between(3_000, 6_000);
         if (time.oneIn(2)) {
+            calmUntilMs = time.nowMs() + durationMs - 500;
+        }
+        if (time.oneIn(3)) {
             cluster.machines.forEach(each -> cut(machine.id, each.id, durationMs));
         } else {
             machine.fail(Failure.KILL);

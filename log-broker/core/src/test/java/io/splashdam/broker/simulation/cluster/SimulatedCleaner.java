@@ -1,6 +1,7 @@
 package io.splashdam.broker.simulation.cluster;
 
 import io.splashdam.broker.log.disk.CorruptLogException;
+import java.util.Collections;
 import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.log.PartitionLog;
@@ -35,7 +36,13 @@ final class SimulatedCleaner {
         if (isCleaning || candidates.isEmpty()) {
             return;
         }
-        Partition partition = time.anyOf(candidates);
+        Collections.shuffle(candidates, time.random());
+        for (int i = 0; i < candidates.size() && !isCleaning; i++) {
+            beginIfPossible(candidates.get(i));
+        }
+    }
+
+    private void beginIfPossible(Partition partition) throws IOException {
         PartitionLog log = partition.log();
         LogCleaner cleaner = broker.directory.cleaner();
         CleanablePart part;

@@ -104,8 +104,9 @@ final class Workload {
         configs.put("file.delete.delay.ms", String.valueOf(time.between(0, 1_000)));
         if (!isTemporary && !topic.equals(EVENTS)) {
             configs.put("cleanup.policy", topic.equals(COMPACTED) && time.oneIn(3) ? "compact,delete" : "compact");
-            if (!time.oneIn(4)) {
-                configs.put("delete.retention.ms", String.valueOf(time.between(0, 1_000)));
+            if (time.oneIn(2)) {
+                configs.put("delete.retention.ms", String.valueOf(time.between(0, 500)));
+                configs.put("internal.segment.bytes", String.valueOf(time.between(200, 600)));
             }
         } else if (time.oneIn(3)) {
             configs.put("retention.bytes", String.valueOf(time.between(500, 5_000)));
