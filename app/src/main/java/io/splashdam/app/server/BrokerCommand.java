@@ -131,7 +131,8 @@ public final class BrokerCommand implements Callable<Integer> {
 
     private void runBroker(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
         ControlPlane controlPlane = joinCluster(config, data, stopped);
-        try (Broker broker = start(config, data, controlPlane)) {
+        Broker broker = start(config, data, controlPlane);
+        try (broker) {
             List<Listener> listeners = listen(broker, config);
             for (ListenerConfig listener : config.network().listeners()) {
                 warnIfExposed(config, listener);
@@ -149,6 +150,12 @@ public final class BrokerCommand implements Callable<Integer> {
         } catch (CompletionException e) {
             throw failure("", Objects.requireNonNullElse(e.getCause(), e));
         }
+        if (broker.isAbandoned()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the broker did not stop cleanly, because a thread is stuck: check the disk; the next start recovers the logs",
+                    "");
+        }
     }
 
     private static @Nullable ControlPlane joinCluster(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
@@ -160,12 +167,12 @@ public final class BrokerCommand implements Callable<Integer> {
     }
 
     private void runController(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
-        if (config.console().listen() != null) {
-            terminal.err()
-                    .println("warning: console.listener is not opened: a controller without a broker has no console");
-        }
         try (var node =
                 ControlPlaneFactory.load().startController(config, disk(data), InstantSource.system(), stopped)) {
+            Endpoint consoleAt = config.console().listen();
+            if (consoleAt != null && !config.authentication().isEnabled()) {
+                warnIfExposed("console.listener", consoleAt);
+            }
             warnIfControllerIsExposed(config);
             printReady(
                     "controller="

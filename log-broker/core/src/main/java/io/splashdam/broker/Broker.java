@@ -3,6 +3,7 @@ package io.splashdam.broker;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.controller.LimitedSecurityChanges;
+import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -68,11 +69,13 @@ public final class Broker implements AutoCloseable {
     private final LocalClient client;
     private final @Nullable ClusterClient clusterClient;
     private final Deque<AutoCloseable> toClose;
+    private final Supervisor supervisor;
     private final BrokerMonitoring monitoring;
     private final ScheduledExecutorService maintenance;
     private final BrokerSecurity security;
     private volatile ClusterImage image;
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private volatile boolean isAbandoned;
 
     /** The factory for listeners, loaded when the first listener is opened. Guarded by {@link #toClose}. */
     private @Nullable ListenerFactory listenerFactory;
@@ -89,6 +92,7 @@ public final class Broker implements AutoCloseable {
         config = startup.config();
         clock = startup.clock();
         toClose = startup.toClose();
+        supervisor = startup.supervisor();
         mode = startup.mode();
         partitions = startup.partitions();
 
@@ -113,7 +117,7 @@ public final class Broker implements AutoCloseable {
         LocalStorage storage = new LocalStorage(directory, partitions, ring, config, monitoring.topics());
         coordinators = startup.createCoordinators(loaded, this::image, ring, topics, monitoring);
         mode.start(storage, image, this::publish, groups().admin()::onTopicDeleted, coordinators);
-        coordinators.start(this::readClocks);
+        coordinators.start(this::readClocks).forEach(supervisor::add);
 
         clusterClient = startup.createClusterClient(loaded, this::image);
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
@@ -122,7 +126,7 @@ public final class Broker implements AutoCloseable {
         startup.startScrubber(directory, monitoring);
         startup.createNewUsers(controller, security);
         mode.addMetrics(monitoring.metrics());
-        monitoring.onComponentsStarted(directory, ring, groups(), transactions(), mode.controlPlane());
+        monitoring.onComponentsStarted(directory, ring, groups(), transactions(), mode);
     }
 
     /**
@@ -333,6 +337,11 @@ public final class Broker implements AutoCloseable {
         return monitoring.status();
     }
 
+    /** Returns the supervisor, to which components add their essential threads. */
+    public Supervisor supervisor() {
+        return supervisor;
+    }
+
     /** Returns the registry to which components add their metrics. */
     public Metrics metrics() {
         return monitoring.metrics();
@@ -355,6 +364,11 @@ public final class Broker implements AutoCloseable {
     public void markReady() {
         mode.awaitReady();
         monitoring.onReady();
+    }
+
+    /** Notes the fetch of another broker, which shows that this one can be reached. */
+    public void onFollowerFetch() {
+        mode.onFollowerFetch();
     }
 
     /** Returns what recovery found and repaired at the start. */
@@ -394,7 +408,7 @@ public final class Broker implements AutoCloseable {
 
     /**
      * Shuts the broker down: closes the listeners, completes the appends in progress and closes the logs. Further calls
-     * have no effect.
+     * have no effect. If a thread is stuck, this method leaves behind what depends on it; see {@link #isAbandoned}.
      */
     @Override
     public void close() {
@@ -404,15 +418,28 @@ public final class Broker implements AutoCloseable {
         monitoring.onStopping();
         long sinceMs = clock.millis();
         if (clusterClient != null) {
-            clusterClient.close();
+            supervisor.tryClose(clusterClient::close);
         }
-        closeQuietly(mode::beginShutdown);
+        isAbandoned = !supervisor.tryClose(mode::beginShutdown);
         synchronized (toClose) {
             while (!toClose.isEmpty()) {
-                closeQuietly(toClose.pop());
+                close(toClose.pop());
             }
         }
-        monitoring.onStopped(sinceMs);
+        monitoring.onStopped(sinceMs, !isAbandoned);
+    }
+
+    /** A stuck thread may resume and write, so the directory must neither be marked as clean nor be unlocked. */
+    private void close(AutoCloseable component) {
+        boolean isSkipped = isAbandoned && component instanceof LogDirectory;
+        if (!isSkipped && !supervisor.tryClose(component) && !(component instanceof ListenerFactory.Listener)) {
+            isAbandoned = true;
+        }
+    }
+
+    /** Returns whether {@link #close} has given up because of a stuck thread. The data directory is still locked then. */
+    public boolean isAbandoned() {
+        return isAbandoned;
     }
 
     private static void closeQuietly(AutoCloseable component) {

@@ -44,7 +44,7 @@ final class BrokerMonitoring {
     private final BrokerConfig config;
     private final InstantSource clock;
     private final long startedMs;
-    private final BrokerStatus status = new BrokerStatus();
+    private final BrokerStatus status;
     private final Metrics metrics;
     private final Site site;
     private final TopicMetrics topics = new TopicMetrics();
@@ -57,18 +57,18 @@ final class BrokerMonitoring {
             BrokerConfig config,
             HttpUsers users,
             InstantSource clock,
+            BrokerStatus status,
             Partitions partitions,
             Supplier<ClusterImage> image) {
         this.config = config;
         this.clock = clock;
+        this.status = status;
         this.startedMs = clock.millis();
         this.partitions = partitions;
         this.image = image;
-        this.metrics = new Metrics(config.console().maxSeries());
+        this.metrics = metricsOf(config, status);
         this.site = Site.ofBroker(users, metrics, status::health);
         this.groups = new GroupMetrics(partitions, image, System::nanoTime);
-        metrics.add(new StatusMetrics(status));
-        metrics.add(new ProcessMetrics());
     }
 
     /**
@@ -80,19 +80,35 @@ final class BrokerMonitoring {
             BrokerConfig config,
             HttpUsers users,
             InstantSource clock,
+            BrokerStatus status,
             Partitions partitions,
             Supplier<ClusterImage> image,
             Deque<AutoCloseable> toClose)
             throws IOException {
-        BrokerMonitoring brokerMonitoring = new BrokerMonitoring(config, users, clock, partitions, image);
-        Endpoint at = config.console().listen();
-        if (at != null) {
-            var address = new InetSocketAddress(at.host().isEmpty() ? "0.0.0.0" : at.host(), at.port());
-            ConsoleFactory.Server opened = brokerMonitoring.site.serve(address, config.console(), null);
-            toClose.push(opened);
-            brokerMonitoring.console = opened;
+        BrokerMonitoring brokerMonitoring = new BrokerMonitoring(config, users, clock, status, partitions, image);
+        brokerMonitoring.console = serve(brokerMonitoring.site, config);
+        if (brokerMonitoring.console != null) {
+            toClose.push(brokerMonitoring.console);
         }
         return brokerMonitoring;
+    }
+
+    /** Returns the metrics that every node has. */
+    static Metrics metricsOf(BrokerConfig config, BrokerStatus status) {
+        Metrics metrics = new Metrics(config.console().maxSeries());
+        metrics.add(new StatusMetrics(status));
+        metrics.add(new ProcessMetrics());
+        return metrics;
+    }
+
+    /** Opens the console. Returns null if none is configured. */
+    static ConsoleFactory.@Nullable Server serve(Site site, BrokerConfig config) throws IOException {
+        Endpoint at = config.console().listen();
+        if (at == null) {
+            return null;
+        }
+        var address = new InetSocketAddress(at.host().isEmpty() ? "0.0.0.0" : at.host(), at.port());
+        return site.serve(address, config.console(), null);
     }
 
     void onDirectoryOpened(LogDirectory directory) {
@@ -149,7 +165,8 @@ final class BrokerMonitoring {
             Ring ring,
             GroupCoordinator coordinator,
             TransactionCoordinator transactions,
-            @Nullable ControlPlane controlPlane) {
+            NodeMode mode) {
+        ControlPlane controlPlane = mode.controlPlane();
         groups.setCoordinator(coordinator, config.group().pendingMaxBytes());
         metrics.add(topics);
         metrics.add(new LogMetrics(
@@ -162,7 +179,7 @@ final class BrokerMonitoring {
         if (controlPlane != null) {
             var catchUp =
                     new CatchUp(directory.logs().stream().map(PartitionLog::id).toList());
-            status.onJoined(controlPlane, () -> catchUp.remaining(image.get()));
+            status.onJoined(controlPlane, mode::isUnreachable, () -> catchUp.remaining(image.get()));
         }
         status.setPhase(BrokerStatus.Phase.RECOVERED);
     }
@@ -182,7 +199,13 @@ final class BrokerMonitoring {
         log.info(EventLine.of("stopping").toString());
     }
 
-    void onStopped(long stoppingSinceMs) {
+    void onStopped(long stoppingSinceMs, boolean isComplete) {
+        if (!isComplete) {
+            log.error(EventLine.of("stop.abandoned")
+                    .with("remedy", "a stuck thread holds the data directory until the process ends; the next start recovers it")
+                    .toString());
+            return;
+        }
         log.info(EventLine.of("stopped")
                 .with("ms", clock.millis() - stoppingSinceMs)
                 .toString());

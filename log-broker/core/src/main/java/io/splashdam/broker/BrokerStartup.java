@@ -6,6 +6,10 @@ import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.metrics.LimitMetrics;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.repair.LogRewrite;
+import io.splashdam.broker.supervision.SupervisedExecutor;
+import io.splashdam.broker.supervision.Supervisor;
+import io.splashdam.broker.supervision.Supervised;
+import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -34,7 +38,6 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Deque;
 import java.util.ServiceLoader;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -55,6 +58,7 @@ final class BrokerStartup {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Deque<AutoCloseable> toClose;
+    private final Supervisor supervisor;
     private final NodeMode mode;
     private final Budgets budgets;
     private final Partitions partitions;
@@ -71,9 +75,14 @@ final class BrokerStartup {
             @Nullable ControlPlane controlPlane,
             Deque<AutoCloseable> toClose)
             throws IOException {
-        this.mode = controlPlane == null
-                ? new SingleNode(random, toClose)
-                : new ClusterNode(initial, controlPlane, clock, toClose);
+        if (controlPlane == null) {
+            supervisor = Supervisor.start(initial.stallTimeoutMs());
+            toClose.push(supervisor);
+            mode = new SingleNode(random, supervisor, toClose);
+        } else {
+            supervisor = controlPlane.supervisor();
+            mode = new ClusterNode(initial, controlPlane, clock, toClose);
+        }
         this.initial = initial;
         this.config = new DynamicBrokerConfig(initial);
         this.disk = disk;
@@ -95,6 +104,10 @@ final class BrokerStartup {
 
     Deque<AutoCloseable> toClose() {
         return toClose;
+    }
+
+    Supervisor supervisor() {
+        return supervisor;
     }
 
     NodeMode mode() {
@@ -128,7 +141,12 @@ final class BrokerStartup {
     }
 
     BrokerMonitoring openMonitoring(BrokerSecurity security, Supplier<ClusterImage> images) throws IOException {
-        return BrokerMonitoring.open(initial, security.monitors(), clock, partitions, images, toClose);
+        ControlPlane cluster = mode.controlPlane();
+        if (cluster != null) {
+            cluster.closeConsole();
+        }
+        var status = new BrokerStatus(supervisor, () -> cluster == null ? null : cluster.waitingFor());
+        return BrokerMonitoring.open(initial, security.monitors(), clock, status, partitions, images, toClose);
     }
 
     FileDescriptors divideFileDescriptors() throws IOException {
@@ -257,9 +275,9 @@ final class BrokerStartup {
 
     /** Starts the thread for retention and backups, and returns it. */
     ScheduledExecutorService startMaintenance(LocalStorage storage) {
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-                task -> BackgroundThreads.daemon(task, "splashdam-maintenance"));
-        toClose.push(() -> BackgroundThreads.stop(timer));
+        var timer = supervisor.add(
+ new SupervisedExecutor("splashdam-maintenance", Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW));
+        toClose.push(timer::stop);
         LongSupplier producerExpirationMs = () -> config.current().storage().producerIdExpirationMs();
         new Maintenance(partitions, storage.ring(), storage.directory().writeOutage(), producerExpirationMs)
                 .every(initial.storage().retentionCheckIntervalMs(), timer);
@@ -281,6 +299,9 @@ final class BrokerStartup {
 
     private <T extends AutoCloseable> T closeOnShutdown(T component) {
         toClose.push(component);
+        if (component instanceof Supervised threads) {
+            supervisor.add(threads);
+        }
         return component;
     }
 }

@@ -1,5 +1,7 @@
 package io.splashdam.broker;
 
+import java.util.function.BooleanSupplier;
+import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.Problem.Kind;
 import io.splashdam.broker.console.Health;
 import io.splashdam.broker.log.PartitionLog;
@@ -17,9 +19,12 @@ import org.jspecify.annotations.Nullable;
  * broker; read by any thread.
  */
 public final class BrokerStatus {
+    private final Supervisor supervisor;
+    private final Supplier<@Nullable String> waitingFor;
     private volatile Phase phase = Phase.STARTING;
     private volatile @Nullable LogDirectory directory;
     private volatile @Nullable ControlPlane controlPlane;
+    private volatile BooleanSupplier isUnreachable = () -> false;
     private volatile Supplier<List<TopicIdPartition>> catchingUp = List::of;
 
     /** Lists the phases of a broker's life, in this order. {@code STOPPING} may follow any other phase. */
@@ -41,13 +46,19 @@ public final class BrokerStatus {
         }
     }
 
+    BrokerStatus(Supervisor supervisor, Supplier<@Nullable String> waitingFor) {
+        this.supervisor = supervisor;
+        this.waitingFor = waitingFor;
+    }
+
     void onDirectoryOpened(LogDirectory opened) {
         directory = opened;
         phase = Phase.RECOVERING;
     }
 
-    void onJoined(ControlPlane joined, Supplier<List<TopicIdPartition>> replicasCatchingUp) {
+    void onJoined(ControlPlane joined, BooleanSupplier unreachable, Supplier<List<TopicIdPartition>> replicasCatchingUp) {
         catchingUp = replicasCatchingUp;
+        isUnreachable = unreachable;
         controlPlane = joined;
     }
 
@@ -66,15 +77,28 @@ public final class BrokerStatus {
     }
 
     /**
-     * Returns the problems that currently limit the broker. The list is empty during startup and shutdown. Checks
-     * whether the data directory is writable, which accesses the disk.
+     * Returns the problems that currently limit the broker. The list is empty during the shutdown. Checks whether the data
+     * directory is writable, which accesses the disk.
      */
     public List<Problem> problems() {
-        LogDirectory opened = directory;
-        if (opened == null || phase == Phase.STOPPING) {
+        if (phase == Phase.STOPPING) {
             return List.of();
         }
-        List<Problem> problems = new ArrayList<>();
+        List<Problem> problems = new ArrayList<>(Problem.ofThreads(supervisor.findings()));
+        LogDirectory opened = directory;
+        if (opened != null) {
+            addDirectory(opened, problems);
+        }
+        String awaited = waitingFor.get();
+        if (phase == Phase.READY) {
+            addCluster(problems);
+        } else if (awaited != null) {
+            problems.add(new Problem(Kind.CLUSTER_WAITING, awaited));
+        }
+        return problems;
+    }
+
+    private void addDirectory(LogDirectory opened, List<Problem> problems) {
         Throwable failure = opened.failure();
         if (failure != null) {
             problems.add(new Problem(
@@ -83,7 +107,8 @@ public final class BrokerStatus {
                             + "; check the disk, then restart the broker"));
         }
         addFailedPartitions(opened, problems);
-        if (!opened.isWritable()) {
+        // A disk that hangs would keep the answer from the probe.
+        if (!supervisor.findings().isAnyStuck() && !opened.isWritable()) {
             problems.add(new Problem(
                     Kind.DATA_DIRECTORY_UNWRITABLE,
                     "the data directory " + opened.disk()
@@ -95,20 +120,19 @@ public final class BrokerStatus {
                     Kind.WRITES_REFUSED,
                     "writes are rejected, reads continue: " + refused + "; free some space on the disk"));
         }
+    }
+
+    private void addCluster(List<Problem> problems) {
         ControlPlane cluster = controlPlane;
-        if (phase == Phase.READY && cluster != null && !cluster.hasSession()) {
+        if (cluster != null && !cluster.hasSession()) {
             problems.add(
                     new Problem(
                             Kind.CONTROLLER_SESSION_LOST,
                             "the controller has fenced this broker or does not respond; check the network, and that most controllers are running"));
         }
-        if (phase == Phase.READY) {
-            addCatchUp(problems);
+        if (isUnreachable.getAsBoolean()) {
+            problems.add(Problem.UNREACHABLE);
         }
-        return problems;
-    }
-
-    private void addCatchUp(List<Problem> problems) {
         List<TopicIdPartition> behind = catchingUp.get();
         if (!behind.isEmpty()) {
             String others = behind.size() == 1 ? " is" : " and " + (behind.size() - 1) + " more are";

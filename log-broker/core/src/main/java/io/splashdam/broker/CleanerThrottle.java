@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.log.cleaner.LogCleaning;
 
 /**
@@ -68,6 +69,7 @@ final class CleanerThrottle implements LogCleaning.Throttle {
      */
     private synchronized void awaitNs(long ns, double limit) {
         long endNs = System.nanoTime() + ns;
+        Progress.idle();
         for (long left = ns; left > 0 && !isStopped && maxBytesPerSecond == limit; left = endNs - System.nanoTime()) {
             try {
                 wait(left / 1_000_000, (int) (left % 1_000_000));
@@ -75,6 +77,7 @@ final class CleanerThrottle implements LogCleaning.Throttle {
                 throw new IllegalStateException("Expected the cleaner thread not to be interrupted", e);
             }
         }
+        Progress.advance();
     }
 
     boolean isStopped() {

@@ -1,5 +1,8 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.replication.Reachability;
+import io.splashdam.broker.supervision.Supervisor;
+import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.history.HistoryFiles;
@@ -25,7 +28,10 @@ final class ClusterNode implements NodeMode {
     private final BrokerConfig config;
     private final ControlPlane controlPlane;
     private final InstantSource clock;
+    private final Supervisor supervisor;
     private final Deque<AutoCloseable> toClose;
+    private final Reachability reachability;
+    private @Nullable Supplier<ClusterImage> images;
     private @Nullable LogDirectory directory;
     private @Nullable Peers peers;
     private @Nullable Replication replication;
@@ -35,7 +41,9 @@ final class ClusterNode implements NodeMode {
         this.config = config;
         this.controlPlane = controlPlane;
         this.clock = clock;
+        supervisor = controlPlane.supervisor();
         this.toClose = toClose;
+        reachability = new Reachability(config.stallTimeoutMs());
         toClose.push(controlPlane);
         toClose.push(this::markIfClean);
     }
@@ -49,10 +57,14 @@ final class ClusterNode implements NodeMode {
     public Loaded load(LogDirectory opened, Supplier<ClusterImage> published, Authentication authentication)
             throws IOException {
         directory = opened;
+        images = published;
         LocalQuorum.delete(opened.disk());
         peers = Broker.loadService(Peers.Factory.class, "connect to other brokers")
                 .open(config, controlPlane.interBrokerListener(), published, authentication);
         toClose.push(peers);
+        if (peers instanceof Supervised threads) {
+            supervisor.add(threads);
+        }
         // The image is newer than every log here, so a log that it does not assign has been deleted or moved.
         ClusterImage registered = controlPlane.register(opened.lastRun().doubt() != null);
         if (controlPlane.claimsAllRecords()) {
@@ -69,9 +81,9 @@ final class ClusterNode implements NodeMode {
             Consumer<String> topicDeleted,
             LeadershipListener leadership)
             throws IOException {
-        ReplicationThread thread = new ReplicationThread("splashdam-replication");
+        ReplicationThread thread = supervisor.add(new ReplicationThread("splashdam-replication"));
         toClose.push(thread::stop);
-        ReplicationThread asideThread = new ReplicationThread("splashdam-step-aside");
+        ReplicationThread asideThread = supervisor.add(new ReplicationThread("splashdam-step-aside"));
         toClose.push(asideThread::stop);
         StepAside stepAside = new StepAside(storage.partitions(), image, controlPlane, asideThread);
         var history = new HistoryFiles(
@@ -86,6 +98,14 @@ final class ClusterNode implements NodeMode {
         toClose.push(replication);
         toClose.push(controlPlane::unsubscribe);
         controlPlane.subscribe(replication);
+        var parts = new Handover.Parts(
+                storage.partitions(),
+                Objects.requireNonNull(images),
+                controlPlane,
+                Objects.requireNonNull(peers),
+                stepAside,
+                replication);
+        supervisor.addListener(new Handover(config, reachability, parts));
     }
 
     @Override
@@ -96,6 +116,16 @@ final class ClusterNode implements NodeMode {
     @Override
     public void awaitReady() {
         controlPlane.unfence(Objects.requireNonNull(replication).mayUnfence()).join();
+    }
+
+    @Override
+    public void onFollowerFetch() {
+        reachability.onFetch();
+    }
+
+    @Override
+    public boolean isUnreachable() {
+        return reachability.isUnreachable();
     }
 
     private void leave() {

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -23,6 +24,16 @@ import org.jspecify.annotations.Nullable;
 public interface ControlPlane extends IsrChannel, AsideChannel, AutoCloseable {
     /** Returns the id of the cluster. */
     String clusterId();
+
+    /** Returns the supervisor of this node, which ends with the control plane. */
+    Supervisor supervisor();
+
+    /** Closes the console that has answered since the node began to wait, so that the broker can open its own. */
+    void closeConsole();
+
+    /** Returns why the start waits for other nodes, or null if it does not. */
+    @Nullable
+    String waitingFor();
 
     /** Returns the name of the listener that brokers use to connect to each other. */
     String interBrokerListener();
@@ -80,6 +91,9 @@ public interface ControlPlane extends IsrChannel, AsideChannel, AutoCloseable {
 
     /** Records that all logs are on the disk, so that the broker remains an eligible leader at its next start (KIP-966). */
     void markCleanShutdown() throws IOException;
+
+    /** Sets whether a running broker asks the controller to fence it. Does not block. */
+    void setFenced(boolean isFenced);
 
     /** Returns whether a heartbeat within the session timeout has confirmed that the broker is not fenced. */
     boolean hasSession();

@@ -1,6 +1,8 @@
 package io.splashdam.broker;
 
 import io.splashdam.broker.limit.Budgets;
+import io.splashdam.broker.supervision.Supervised;
+import java.util.List;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -134,10 +136,9 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
                 () -> create.get().thenApply(Controller.Outcome::error));
     }
 
-    /** Starts one thread for each coordinator. */
-    public void start(Supplier<ClockReading> clock) {
-        groups.start(clock);
-        transactions.start(clock);
+    /** Starts one thread for each coordinator, and returns them. */
+    public List<Supervised> start(Supplier<ClockReading> clock) {
+        return List.of(groups.start(clock), transactions.start(clock));
     }
 
     /** Runs one step of both coordinators on the caller's thread. Returns the number of things done. */

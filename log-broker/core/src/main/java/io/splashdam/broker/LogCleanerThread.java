@@ -4,6 +4,9 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.compaction.Expiry;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
+import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.config.CleaningConfig;
 import io.splashdam.broker.failure.FailureText;
@@ -39,7 +42,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The methods for metrics, configuration and shutdown may be called by any thread.
  */
-final class LogCleanerThread implements AutoCloseable {
+final class LogCleanerThread implements Supervised, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LogCleanerThread.class);
 
     private static final int VIEW_TIMEOUT_MS = 1_000;
@@ -56,7 +59,8 @@ final class LogCleanerThread implements AutoCloseable {
     private final InstantSource clock;
     private final CleanerThrottle throttle;
     private volatile CleaningConfig config;
-    private final Thread thread = new Thread(this::run, "splashdam-cleaner");
+    private final Progress progress = new Progress(Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW);
+    private final Thread thread = progress.newThread("splashdam-cleaner", true, this::run);
 
     /** Logs with an error that was already reported. They are not compacted until the next start. */
     private final Set<PartitionLog> damaged = ConcurrentHashMap.newKeySet();
@@ -76,11 +80,15 @@ final class LogCleanerThread implements AutoCloseable {
         this.clock = clock;
         this.config = config;
         this.throttle = new CleanerThrottle(config.maxBytesPerSecond());
-        thread.setDaemon(true);
     }
 
     void start() {
         thread.start();
+    }
+
+    @Override
+    public List<Progress> threads() {
+        return List.of(progress);
     }
 
     /** Returns whether the cleaner's thread is running. */
@@ -123,7 +131,9 @@ final class LogCleanerThread implements AutoCloseable {
     private synchronized boolean awaitNextRound() {
         try {
             if (!isClosed) {
+                Progress.idle();
                 wait(Math.max(1, config.backoffMs()));
+                Progress.advance();
             }
         } catch (InterruptedException e) {
             throw new IllegalStateException("Expected the cleaner thread not to be interrupted", e);
@@ -134,6 +144,7 @@ final class LogCleanerThread implements AutoCloseable {
     /** Cleans the first candidate that can be cleaned. Returns false if there is none. */
     boolean cleanDirtiest() {
         for (Candidate candidate : candidates()) {
+            Progress.advance();
             if (throttle.isStopped() || directory.isFailed()) {
                 return false;
             }

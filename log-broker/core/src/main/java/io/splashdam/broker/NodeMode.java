@@ -48,6 +48,14 @@ interface NodeMode {
     /** Called when the listeners are open. Blocks until the broker may serve clients. */
     default void awaitReady() {}
 
+    /** Called by any thread for each fetch of another broker. */
+    default void onFollowerFetch() {}
+
+    /** Returns whether the followers cannot reach this broker. Called by any thread. */
+    default boolean isUnreachable() {
+        return false;
+    }
+
     /** Called before the listeners are closed. */
     default void beginShutdown() {}
 

@@ -17,6 +17,9 @@ public interface Peers extends TransactionPeers, AutoCloseable {
      */
     LeaderConnection connectToLeader(int leaderId, long brokerEpoch);
 
+    /** Sends an empty fetch, from which a broker learns that it can be reached. Ignores the outcome. */
+    default void ping(int brokerId) {}
+
     /** Returns the requests of the in-process client. */
     BrokerRequests clientRequests();
 

@@ -1,11 +1,18 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.Supervisor;
+import java.util.List;
 /**
  * Describes a condition that limits what a broker can do, for example a full disk.
  *
  * @param reason one line for operators that says what is wrong, where, and how to solve it
  */
 public record Problem(Kind kind, String reason) {
+    static final Problem UNREACHABLE = new Problem(
+            Kind.LEADER_UNREACHABLE,
+            "no other broker reaches this one, so it hands over its partitions; check advertised.listeners, the firewall and"
+                    + " the logs of the others");
+
     /** Lists the kinds of problems. Each is a value of the label {@code problem} in {@code /metrics}. */
     public enum Kind {
         /**
@@ -17,12 +24,18 @@ public record Problem(Kind kind, String reason) {
          * restart.
          */
         PARTITION_FAILED("partition.failed", true),
+        /** An essential thread has died, or makes no progress, for example because the disk hangs. */
+        THREAD_FAILED("thread.failed", true),
         /** The data directory does not exist any more, or is mounted read-only. */
         DATA_DIRECTORY_UNWRITABLE("data.directory.unwritable", false),
         /** Writes fail because the disk is full, a quota is exceeded, or no file descriptor is available. */
         WRITES_REFUSED("writes.refused", false),
         /** The broker is fenced or cannot reach the active controller, so its metadata may be outdated. */
         CONTROLLER_SESSION_LOST("controller.session.lost", false),
+        /** The broker reaches the controller, but its followers do not reach it. */
+        LEADER_UNREACHABLE("leader.unreachable", false),
+        /** The start waits for other nodes. */
+        CLUSTER_WAITING("cluster.waiting", false),
         /** Some replicas have not been in sync since the start, so stopping another broker is not safe yet. */
         REPLICAS_CATCHING_UP("replicas.catching.up", false);
 
@@ -38,6 +51,14 @@ public record Problem(Kind kind, String reason) {
         public String label() {
             return label;
         }
+    }
+
+    /** Returns the problem with the threads of a node, if it has one. */
+    static List<Problem> ofThreads(Supervisor.Findings findings) {
+        String remedy = "; the log has the stack; check the disk, then restart the node";
+        return findings.isSound()
+                ? List.of()
+                : List.of(new Problem(Kind.THREAD_FAILED, String.join(", ", findings.troubles()) + remedy));
     }
 
     /** Returns whether a restart is required. Other problems end without a restart when their cause is removed. */

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicChanges;
@@ -177,6 +178,7 @@ final class Replicas implements MetadataListener {
         List<Partition> added = new ArrayList<>(missing.size());
         try {
             for (TopicIdPartition id : missing) {
+                Progress.advance();
                 added.add(opener.apply(directory.create(id, logConfig), image.partition(topic, id.partition())));
             }
         } catch (IOException | RuntimeException e) {
@@ -229,6 +231,7 @@ final class Replicas implements MetadataListener {
             directory.forget(replicas.stream().map(Partition::log).toList());
         }
         for (Partition each : replicas) {
+            Progress.advance();
             partitions.remove(each);
             directory.delete(each.log());
         }

@@ -74,6 +74,7 @@ final class Replication implements MetadataListener, AutoCloseable {
     private final Map<FetcherId, ReplicaFetcher> fetchers = new LinkedHashMap<>();
     private final CompletableFuture<Void> mayUnfence = new CompletableFuture<>();
     private volatile ClusterImage image;
+    private volatile boolean mayRemoveFollowers = true;
     private long checkpointedMs;
     private boolean isClosed;
     private boolean hasFailed;
@@ -174,6 +175,11 @@ final class Replication implements MetadataListener, AutoCloseable {
     /** Returns a future that completes when the controller would elect no replica that lacks records. */
     CompletableFuture<Void> mayUnfence() {
         return mayUnfence;
+    }
+
+    /** Sets whether leaders remove lagging followers from the ISR. Takes no lock. */
+    void setMayRemoveFollowers(boolean mayRemove) {
+        mayRemoveFollowers = mayRemove;
     }
 
     /** Adds the metrics of replication. */
@@ -322,7 +328,7 @@ final class Replication implements MetadataListener, AutoCloseable {
         for (Partition each : all) {
             Leadership leadership = each.leadership();
             if (leadership != null) {
-                leadership.tick();
+                leadership.tick(mayRemoveFollowers);
             }
             isFailed |= each.log().isFailed();
         }

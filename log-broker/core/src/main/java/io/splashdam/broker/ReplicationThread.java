@@ -1,21 +1,18 @@
 package io.splashdam.broker;
 
 import io.splashdam.broker.follower.Scheduler;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Supervised;
+import io.splashdam.broker.supervision.SupervisedExecutor;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs the timers and tasks of replication or of the scrubber on one thread. */
-final class ReplicationThread implements Scheduler {
-    private static final Logger log = LoggerFactory.getLogger(ReplicationThread.class);
-
-    private final ScheduledThreadPoolExecutor executor;
+final class ReplicationThread implements Scheduler, Supervised {
+    private final SupervisedExecutor executor;
 
     ReplicationThread(String name) {
-        executor = new ScheduledThreadPoolExecutor(
-                1, task -> BackgroundThreads.daemon(task, name), new ThreadPoolExecutor.DiscardPolicy());
+        executor = new SupervisedExecutor(name).discardingLateTasks();
     }
 
     @Override
@@ -25,19 +22,15 @@ final class ReplicationThread implements Scheduler {
 
     @Override
     public void schedule(long delayMs, Runnable task) {
-        var unused = executor.schedule(() -> run(task), delayMs, TimeUnit.MILLISECONDS);
+        var unused = executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);
     }
 
-    private static void run(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException | Error e) {
-            log.error("Unexpected error on the replication thread", e);
-        }
+    @Override
+    public List<Progress> threads() {
+        return executor.threads();
     }
 
-    void stop() throws InterruptedException {
-        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        BackgroundThreads.stop(executor);
+    void stop() {
+        executor.stop();
     }
 }

@@ -1,5 +1,7 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.SupervisedExecutor;
+import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.controller.LocalController;
 import io.splashdam.broker.log.LogDirectoryConfig;
@@ -10,8 +12,6 @@ import java.io.IOException;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class SingleNode implements NodeMode {
     private final RandomGenerator random;
     private final Deque<AutoCloseable> toClose;
-    private final ExecutorService metadataThread =
-            Executors.newSingleThreadExecutor(task -> BackgroundThreads.daemon(task, "splashdam-metadata"));
+    private final SupervisedExecutor metadataThread = new SupervisedExecutor("splashdam-metadata");
     private @Nullable LocalController controller;
 
-    SingleNode(RandomGenerator random, Deque<AutoCloseable> toClose) {
+    SingleNode(RandomGenerator random, Supervisor supervisor, Deque<AutoCloseable> toClose) {
+        supervisor.add(metadataThread);
         this.random = random;
         this.toClose = toClose;
     }
@@ -62,7 +62,7 @@ final class SingleNode implements NodeMode {
             Consumer<String> topicDeleted,
             LeadershipListener leadership) {
         Objects.requireNonNull(controller).setListener(Replicas.ofSingleNode(storage, image, publisher, topicDeleted));
-        toClose.push(() -> BackgroundThreads.stop(metadataThread));
+        toClose.push(metadataThread::stop);
     }
 
     @Override

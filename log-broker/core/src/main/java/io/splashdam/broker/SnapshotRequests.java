@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.backup.BackupFile;
 import io.splashdam.broker.backup.Manifest;
 import io.splashdam.broker.backup.Restore;
@@ -97,6 +98,8 @@ final class SnapshotRequests {
 
     private void respond() throws IOException {
         long startNs = System.nanoTime();
+        // The supervisor watches the thread that does the work.
+        Progress.idle();
         try {
             int files =
                     CompletableFuture.supplyAsync(this::make, controllerThread).join();

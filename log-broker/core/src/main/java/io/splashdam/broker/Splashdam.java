@@ -41,7 +41,7 @@ public final class Splashdam implements AutoCloseable {
 
     private final @Nullable Path directory;
     private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
-    private final Thread shutdownHook = new Thread(this::close, "splashdam-close");
+    private final Thread shutdownHook = new Thread(this::closeAtExit, "splashdam-close");
 
     private Splashdam(Broker broker, @Nullable Path directory, List<ListenerFactory.Listener> listeners) {
         this.directory = directory;
@@ -207,6 +207,12 @@ public final class Splashdam implements AutoCloseable {
         } finally {
             closeBroker();
         }
+    }
+
+    /** An application may wait forever for a broker with a stuck thread, which must not keep the JVM from exiting. */
+    private void closeAtExit() {
+        broker.supervisor().tryClose(() -> beforeClose.forEach(Runnable::run));
+        closeBroker();
     }
 
     /** The lock keeps the shutdown hook, and so the JVM, alive while another thread closes the broker. */

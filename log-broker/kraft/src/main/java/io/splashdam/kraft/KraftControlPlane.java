@@ -1,5 +1,6 @@
 package io.splashdam.kraft;
 
+import io.splashdam.broker.supervision.Supervisor;
 import java.util.List;
 import io.splashdam.broker.log.TopicIdPartition;
 import org.apache.kafka.common.DirectoryId;
@@ -59,6 +60,7 @@ final class KraftControlPlane implements ControlPlane {
     private final ReplicaDurability durability;
     private final ProducerIds producerIds = new ProducerIds(this::allocateProducerIds);
     private volatile @Nullable Session session;
+    private volatile boolean isAwaitingUnfence;
     private volatile Runnable onImageApplied = () -> {};
 
     /** Guarded by this object, because any thread may stop the broker. */
@@ -70,6 +72,7 @@ final class KraftControlPlane implements ControlPlane {
     KraftControlPlane(BrokerConfig config, QuorumNode node, PreviousEpoch previousEpoch) {
         this.config = config;
         this.node = components.add(node);
+        node.supervisor().add(components);
         this.previousEpoch = previousEpoch;
         durability = new ReplicaDurability(config);
         cluster = Objects.requireNonNull(config.cluster());
@@ -78,6 +81,23 @@ final class KraftControlPlane implements ControlPlane {
     @Override
     public String clusterId() {
         return node.raft().identity().requiredClusterId();
+    }
+
+    @Override
+    public Supervisor supervisor() {
+        return node.supervisor();
+    }
+
+    @Override
+    public void closeConsole() {
+        node.console().close();
+    }
+
+    @Override
+    public @Nullable String waitingFor() {
+        return isAwaitingUnfence
+                ? "the controller has not unfenced this broker yet"
+                : node.waiting().reason();
     }
 
     @Override
@@ -174,6 +194,7 @@ final class KraftControlPlane implements ControlPlane {
 
     @Override
     public CompletableFuture<Void> unfence(CompletableFuture<Void> precondition) {
+        isAwaitingUnfence = true;
         CompletableFuture<Void> unfenced = CompletableFuture.allOf(
                 precondition.thenCompose(ready -> session().heartbeats().unfence()),
                 session().images().unfenced());
@@ -236,6 +257,11 @@ final class KraftControlPlane implements ControlPlane {
         if (session != null) {
             previousEpoch.markCleanShutdown();
         }
+    }
+
+    @Override
+    public void setFenced(boolean isFenced) {
+        session().heartbeats().setFenced(isFenced);
     }
 
     @Override

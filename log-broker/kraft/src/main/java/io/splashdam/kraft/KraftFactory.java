@@ -25,6 +25,8 @@ public final class KraftFactory implements ControlPlaneFactory {
     @Override
     public ControllerNode startController(
             BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled) throws IOException {
-        return new QuorumNode(config, disk, clock, cancelled);
+        var node = new QuorumNode(config, disk, clock, cancelled);
+        node.console().markReady();
+        return node;
     }
 }

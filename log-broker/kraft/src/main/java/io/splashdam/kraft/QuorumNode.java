@@ -1,5 +1,11 @@
 package io.splashdam.kraft;
 
+import io.splashdam.broker.supervision.Supervisor;
+import io.splashdam.broker.NodeConsole;
+import io.splashdam.kraft.raft.Resignation;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
+import io.splashdam.kraft.concurrent.KafkaThread;
 import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.broker.SecuredMarker;
 import io.splashdam.broker.access.AuditLog;
@@ -39,7 +45,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.server.fault.FaultHandlerException;
@@ -61,6 +66,8 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     private final CompletableFuture<String> aborted;
     private final BrokerConfig config;
     private final ClusterConfig cluster;
+    private final Supervisor supervisor;
+    private final NodeConsole console;
     private final Waiting waiting;
     private final QuorumDirectory directory;
     private final NodeAuthentication authentication;
@@ -77,14 +84,16 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         aborted = failure.applyToEither(cancelled.thenApply(done -> "the start was cancelled"), Function.identity());
         waiting = new Waiting(aborted);
         directory = components.add(new QuorumDirectory(disk, config.nodeId()));
+        supervisor = Supervisor.start(config.stallTimeoutMs());
+        supervisor.add(components);
         try {
-
             SecuredMarker.check(disk, config.authentication());
             authentication =
                     components.add(new NodeAuthentication(new DynamicBrokerConfig(config), new AuditLog(clock), clock));
             toControllers = authentication.client(cluster.controllerListenerName());
             toBrokers = cluster.isBroker() ? authentication.client(cluster.interBrokerListener()) : toControllers;
             convertSingleNode(disk, clock);
+            console = components.add(new NodeConsole(config, authentication, supervisor, waiting::reason));
             directory.load();
             var discovery = new Discovery(cluster, directory, clock, waiting, toControllers, toBrokers);
             ControllerListener listener = openListener(discovery);
@@ -95,6 +104,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
                     new ControllerChannel("splashdam-forwarding", raft::leader, REQUEST_TIMEOUT_MS, toControllers));
             startController(listener);
             raft.start();
+            supervisor.addListener(new Resignation(raft, components));
             awaitQuorum(discovery);
             warnIfListedAlone();
             if (cluster.controllerListener() == null && !directory.hasBrokerData()) {
@@ -117,6 +127,10 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         var conversion = new SingleNodeConversion(config, disk);
         if (conversion.isRequested()) {
             requireFreePorts();
+            Endpoint consoleAt = config.console().listen();
+            if (consoleAt != null) {
+                Ports.requireFree(consoleAt);
+            }
             conversion.run(clock);
         }
     }
@@ -125,10 +139,6 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     private void requireFreePorts() throws IOException {
         for (ListenerConfig listener : config.network().listeners()) {
             Ports.requireFree(listener.bind());
-        }
-        Endpoint console = config.console().listen();
-        if (console != null && cluster.isBroker()) {
-            Ports.requireFree(console);
         }
         ListenerConfig own = cluster.controllerListener();
         if (own != null) {
@@ -141,7 +151,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         var listener = new ControllerListener(discovery::status);
         ListenerConfig own = cluster.controllerListener();
         if (own != null) {
-            components.onClose(listener.open(own.bind(), authentication));
+            listener.open(own.bind(), authentication, components);
         }
         return listener;
     }
@@ -155,8 +165,10 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         raft.image()
                 .addListener(() ->
                         authentication.updateUsers(users.convert(raft.image().get())));
+        var clock = new KafkaThread(
+ "splashdam-controller-event", new Progress(Trait.IDLE_WHEN_PARKED, Trait.NOT_NEEDED_TO_FOLLOW), components);
         QuorumController controller = components.add(Controllers.builder(
-                        config, raft.identity().requiredClusterId(), raft.client(), Time.SYSTEM, this::onFault)
+                        config, raft.identity().requiredClusterId(), raft.client(), clock, this::onFault)
                 .build());
         listener.serve(new ControllerApis(
                 config,
@@ -231,6 +243,14 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         }
     }
 
+    Supervisor supervisor() {
+        return supervisor;
+    }
+
+    NodeConsole console() {
+        return console;
+    }
+
     QuorumDirectory directory() {
         return directory;
     }
@@ -266,6 +286,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     public void close() {
         isClosed = true;
         aborted.complete("the node was stopped");
-        components.close();
+        supervisor.tryClose(components);
+        supervisor.close();
     }
 }

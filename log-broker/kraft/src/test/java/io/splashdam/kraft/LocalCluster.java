@@ -2,6 +2,8 @@ package io.splashdam.kraft;
 
 import static org.awaitility.Awaitility.await;
 
+import java.util.ArrayList;
+import io.splashdam.broker.ListenerFactory.Listener;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.Splashdam;
@@ -54,6 +56,7 @@ public final class LocalCluster implements AutoCloseable {
     private final Map<String, String> overrides;
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
     private final Map<Integer, Broker> brokers = new ConcurrentHashMap<>();
+    private final Map<Integer, List<Listener>> listeners = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
     /** Prepares a cluster whose nodes all have these settings. Starts nothing. */
@@ -93,14 +96,26 @@ public final class LocalCluster implements AutoCloseable {
             Broker broker = Broker.start(
                     config, disk, Broker.Threads.OWN, InstantSource.system(), new SecureRandom(), controlPlane);
             brokers.put(id, broker);
-            for (ListenerConfig listener : config.network().listeners()) {
-                broker.listen(listener);
-            }
+            openPorts(id);
             broker.markReady();
             return broker;
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
+    }
+
+    /** Opens the listeners of a broker. */
+    public void openPorts(int id) throws IOException {
+        List<Listener> opened = new ArrayList<>();
+        for (ListenerConfig listener : broker(id).config().network().listeners()) {
+            opened.add(broker(id).listen(listener));
+        }
+        listeners.put(id, opened);
+    }
+
+    /** Closes the listeners of a broker, which can still connect to other nodes. */
+    public void closePorts(int id) {
+        listeners.remove(id).forEach(Listener::abort);
     }
 
     /** Starts a node that is not among the first voters as a broker and voter. It finds the cluster through node 1. */

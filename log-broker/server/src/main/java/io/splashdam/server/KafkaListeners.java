@@ -56,6 +56,7 @@ public final class KafkaListeners implements ListenerFactory {
                 : ((NodeAuthentication) broker.authentication()).protect(listener.bind(), router);
         var opened =
                 io.splashdam.server.net.SocketListener.start(host, port, settings(network), common.limits(), handler);
+        broker.supervisor().add(opened);
         int boundPort = opened.address().getPort();
         Node advertised = node(broker, listener, boundPort);
         node.set(advertised);

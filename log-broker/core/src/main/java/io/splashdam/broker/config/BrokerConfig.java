@@ -359,6 +359,11 @@ public final class BrokerConfig {
         return settings.int64(BrokerSettings.SLOW_FORCE_MS);
     }
 
+    /** Returns {@code thread.stall.timeout.ms}. */
+    public int stallTimeoutMs() {
+        return settings.int32(BrokerSettings.THREAD_STALL_TIMEOUT_MS);
+    }
+
     /** Returns {@code num.partitions}. */
     public int numPartitions() {
         return settings.int32(BrokerSettings.NUM_PARTITIONS);

@@ -195,6 +195,13 @@ final class BrokerSettings {
             1,
             NO_LIMIT,
             "If it takes longer to write an entry of the journal and to force it to disk, a warning is logged."));
+    static final Setting THREAD_STALL_TIMEOUT_MS = add(Setting.int32(
+            "thread.stall.timeout.ms",
+            MS,
+            "20000",
+            100,
+            NO_LIMIT,
+            "A node hands over its roles if an essential thread makes no progress for this time, or if no follower reaches it."));
 
     // ---- topics
 

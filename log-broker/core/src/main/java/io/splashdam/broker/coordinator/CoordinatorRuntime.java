@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator;
 
+import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.cluster.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -202,6 +203,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
             if (event == null) {
                 return taken;
             }
+            Progress.advance();
             event.happen(now);
             taken++;
         }

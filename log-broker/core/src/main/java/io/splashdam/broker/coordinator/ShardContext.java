@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator;
 
+import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.record.BatchView;
 import java.io.IOException;
@@ -416,11 +417,13 @@ final class ShardContext<S extends CoordinatorShard> {
     private record Loading(CoordinatorShard into, ClockReading now) implements LogReplay {
         @Override
         public void onRecord(CoordinatorRecord record) {
+            Progress.advance();
             into.replay(record, now);
         }
 
         @Override
         public void onPendingRecord(CoordinatorRecord record, long producerId, short epoch) {
+            Progress.advance();
             into.replayPending(record, producerId, epoch, now);
         }
 

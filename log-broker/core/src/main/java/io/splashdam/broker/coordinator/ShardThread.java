@@ -1,23 +1,24 @@
 package io.splashdam.broker.coordinator;
 
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
+import io.splashdam.broker.supervision.Supervised;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the thread of a {@link CoordinatorRuntime}. It sleeps until a request, an append outcome or a timer must be
  * handled. It is never interrupted, because an interrupt would close the segment files that it reads.
  */
-public final class ShardThread implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ShardThread.class);
-
+public final class ShardThread implements Supervised, AutoCloseable {
     /** The maximum time to sleep, so that a lost wake-up only delays the work. */
     private static final long MAX_PARK_MS = 60_000;
 
     private final CoordinatorRuntime<?> runtime;
     private final Supplier<ClockReading> clock;
+    private final Progress progress = new Progress(Trait.NOT_NEEDED_TO_FOLLOW);
     private final Thread thread;
     private volatile boolean isParked;
     private volatile boolean isStopping;
@@ -30,8 +31,7 @@ public final class ShardThread implements AutoCloseable {
     public ShardThread(String name, CoordinatorRuntime<?> runtime, Supplier<ClockReading> clock) {
         this.runtime = runtime;
         this.clock = clock;
-        this.thread = new Thread(this::run, name);
-        thread.setDaemon(true);
+        this.thread = progress.newThread(name, true, this::run);
     }
 
     /** Starts the thread. Must be called once. */
@@ -40,17 +40,20 @@ public final class ShardThread implements AutoCloseable {
         thread.start();
     }
 
+    @Override
+    public List<Progress> threads() {
+        return List.of(progress);
+    }
+
     private void run() {
         while (!isStopping) {
             try {
+                Progress.advance();
                 if (runtime.doWork(clock.get()) == 0) {
                     park();
                 }
             } catch (RuntimeException | Error e) {
-                LOG.error(
-                        "{} stopped after an unexpected error. Its requests fail until the broker is restarted.",
-                        thread.getName(),
-                        e);
+                progress.fail(e);
                 break;
             }
         }
@@ -65,6 +68,7 @@ public final class ShardThread implements AutoCloseable {
                     ? MAX_PARK_MS
                     : Math.min(MAX_PARK_MS, nextMs - clock.get().nowMs());
             if (waitMs > 0) {
+                Progress.idle();
                 LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(waitMs));
             }
         }

@@ -60,9 +60,15 @@ public final class Leadership {
         return error;
     }
 
-    /** Removes lagging followers from the ISR, repeats unanswered proposals and ends waits that have timed out. */
-    public synchronized void tick() {
-        send(replicas.tick(watermarks.flushedEnd(), nowMs()));
+    /**
+     * Ends waits that have timed out.
+     *
+     * @param mayChangeIsr whether to remove lagging followers from the ISR, and to repeat unanswered proposals
+     */
+    public synchronized void tick(boolean mayChangeIsr) {
+        if (mayChangeIsr) {
+            send(replicas.tick(watermarks.flushedEnd(), nowMs()));
+        }
         advance();
         appends.expire(nowMs());
         deletions.expire(nowMs());

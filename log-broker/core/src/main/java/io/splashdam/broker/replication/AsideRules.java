@@ -64,8 +64,8 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
                 || (hasRecords && (isLastLeader || isAside()));
     }
 
-    /** If the leader is in sync alone, the controller elects an eligible leader replica (KIP-966). */
-    private boolean hasSuccessor() {
+    /** Returns whether the controller could elect another replica. If the leader is in sync alone, that is an eligible one. */
+    public boolean hasSuccessor() {
         List<Integer> candidates = state.isr().size() > 1 ? state.isr() : state.eligibleLeaders();
         return candidates.stream()
                 .anyMatch(id -> id != self

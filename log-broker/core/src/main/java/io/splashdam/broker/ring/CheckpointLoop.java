@@ -1,5 +1,7 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.log.WrittenBatches;
 import io.splashdam.broker.log.directory.LogDirectory;
 import java.io.IOException;
@@ -22,7 +24,8 @@ final class CheckpointLoop implements FlushStage.JournalSpace, AutoCloseable {
     private final LogDirectory directory;
     private final InstantSource clock;
     private final long intervalMs;
-    private final Thread thread = new Thread(this::run, "splashdam-checkpoint");
+    private final Progress progress = new Progress(Trait.LONG_STEPS);
+    private final Thread thread = progress.newThread("splashdam-checkpoint", false, this::run);
     private volatile boolean hasWork;
     private volatile boolean isUrgent;
     /**
@@ -45,6 +48,10 @@ final class CheckpointLoop implements FlushStage.JournalSpace, AutoCloseable {
         // The first round creates the reserve file.
         hasWork = true;
         thread.start();
+    }
+
+    Progress progress() {
+        return progress;
     }
 
     /** Wakes the checkpointer, which checks whether the disk accepts writes again. */
@@ -112,6 +119,7 @@ final class CheckpointLoop implements FlushStage.JournalSpace, AutoCloseable {
 
     /** Runs the next round. Returns false when the ring has been closed. */
     private boolean runNext() {
+        Progress.advance();
         // Called without the lock of this object, because threads that hold the checkpointer's lock may need it.
         boolean isIdle = directory.isFailed() || directory.checkpointer().isIdle();
         if (!awaitWork(isIdle)) {
@@ -160,7 +168,9 @@ final class CheckpointLoop implements FlushStage.JournalSpace, AutoCloseable {
 
     private void waitMs(long ms) {
         try {
+            Progress.idle();
             wait(ms);
+            Progress.advance();
         } catch (InterruptedException e) {
             throw new IllegalStateException(
                     "Expected " + Thread.currentThread().getName() + " never to be interrupted, but it was", e);

@@ -1,5 +1,8 @@
 package io.splashdam.broker.ring;
 
+import java.util.concurrent.locks.LockSupport;
+import io.splashdam.broker.supervision.Progress;
+import java.util.List;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
@@ -28,6 +31,8 @@ public final class DisruptorRing implements Ring {
 
     static final String STOPPED = "The broker is stopping.";
 
+    private static final long BACKLOG_POLL_NS = 1_000_000;
+
     private final LogDirectory directory;
     private final WaitingRequests requests;
     private final ByteBudget budget;
@@ -37,6 +42,8 @@ public final class DisruptorRing implements Ring {
     private final FlushQueue flushQueue;
     private final FlushStage flush;
     private final long inlineFlushMaxBytes;
+    private final Progress appendProgress = new Progress();
+    private final Progress flushProgress = new Progress();
     private final Thread flushThread;
     private final CheckpointLoop checkpoints;
     private final CountDownLatch appenderRuns = new CountDownLatch(1);
@@ -54,10 +61,10 @@ public final class DisruptorRing implements Ring {
         inlineFlushMaxBytes = limits.inlineFlushMaxBytes();
         AppendStage append = new AppendStage(directory, this::flushOrEnqueue, budget, clock, limits.gatherMaxBytes());
         disruptor = new Disruptor<>(
-                Slot::new, limits.slots(), task -> new Thread(task, "splashdam-append"), ProducerType.MULTI, parking);
+                Slot::new, limits.slots(), task -> appendProgress.newThread("splashdam-append", false, task), ProducerType.MULTI, parking);
         disruptor.setDefaultExceptionHandler(new UnexpectedErrorHandler(directory));
         disruptor.handleEventsWith(new Appender(append, appenderRuns, appenderEnded));
-        flushThread = new Thread(this::flushUntilClosed, "splashdam-flush");
+        flushThread = flushProgress.newThread("splashdam-flush", false, this::flushUntilClosed);
         slots = disruptor.getRingBuffer();
     }
 
@@ -95,6 +102,7 @@ public final class DisruptorRing implements Ring {
 
         @Override
         public void onEvent(Slot slot, long sequence, boolean endOfBatch) {
+            Progress.advance();
             slot.dispatchTo(stage);
             if (endOfBatch) {
                 stage.finishGathering();
@@ -143,6 +151,7 @@ public final class DisruptorRing implements Ring {
         if (!flushQueue.await()) {
             return false;
         }
+        Progress.advance();
         if (flush.doWork() > 0) {
             checkpoints.onWritten();
         }
@@ -219,9 +228,18 @@ public final class DisruptorRing implements Ring {
     }
 
     @Override
+    public List<Progress> threads() {
+        return List.of(appendProgress, flushProgress, checkpoints.progress());
+    }
+
+    @Override
     public void close() {
         closed = true;
         checkpoints.beginShutdown();
+        // The Disruptor would spin for as long as the disk hangs.
+        while (slots.remainingCapacity() < slots.getBufferSize() && appenderEnded.getCount() > 0) {
+            LockSupport.parkNanos(BACKLOG_POLL_NS);
+        }
         disruptor.shutdown();
         // The append thread may still be offering waiting requests.
         awaitQuietly(appenderEnded);

@@ -1,5 +1,6 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.supervision.Progress;
 import java.util.ArrayDeque;
 import java.util.List;
 
@@ -82,7 +83,9 @@ final class FlushQueue {
 
     private void waitQuietly() {
         try {
+            Progress.idle();
             wait();
+            Progress.advance();
         } catch (InterruptedException e) {
             // An interrupt would close the file channels that the thread uses, for all other threads as well.
             throw new IllegalStateException(

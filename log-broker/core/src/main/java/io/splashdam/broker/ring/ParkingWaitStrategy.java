@@ -1,5 +1,6 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.supervision.Progress;
 import com.lmax.disruptor.AlertException;
 import com.lmax.disruptor.Sequence;
 import com.lmax.disruptor.SequenceBarrier;
@@ -35,7 +36,9 @@ final class ParkingWaitStrategy implements WaitStrategy {
             parkedThread = Thread.currentThread();
             VarHandle.fullFence();
             if (dependent.get() < sequence && !requests.isDue() && !barrier.isAlerted()) {
+                Progress.idle();
                 LockSupport.park(this);
+                Progress.advance();
             }
             parkedThread = null;
             requests.offerAgain();

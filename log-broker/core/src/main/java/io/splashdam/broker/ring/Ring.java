@@ -1,5 +1,8 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Supervised;
+import java.util.List;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Partition;
 import java.nio.ByteBuffer;
@@ -17,7 +20,7 @@ import java.util.function.LongConsumer;
  * ring.submit(() -> ring.tryAppend(partition, batches, rule, reply));
  * }</pre>
  */
-public interface Ring extends AutoCloseable {
+public interface Ring extends Supervised, AutoCloseable {
     /**
      * Offers validated batches for one partition. If they are accepted, {@code reply} receives the result. Results of
      * one partition come in the order of its appends.
@@ -76,7 +79,9 @@ public interface Ring extends AutoCloseable {
                 done.complete(null);
             }
         });
+        Progress.idle();
         done.join();
+        Progress.advance();
     }
 
     /**
@@ -113,11 +118,21 @@ public interface Ring extends AutoCloseable {
                 return accepted.completeExceptionally(e);
             }
         });
-        accepted.join();
+        Progress.idle();
+        try {
+            accepted.join();
+        } finally {
+            Progress.advance();
+        }
     }
 
     /** Returns how much of the ring's limits is in use. */
     RingUsage usage();
+
+    @Override
+    default List<Progress> threads() {
+        return List.of();
+    }
 
     /** Rejects new appends and returns when all accepted ones have been completed. */
     @Override

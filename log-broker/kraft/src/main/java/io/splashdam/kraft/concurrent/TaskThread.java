@@ -1,35 +1,21 @@
 package io.splashdam.kraft.concurrent;
 
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Supervised;
+import io.splashdam.broker.supervision.SupervisedExecutor;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs tasks one after the other on a daemon thread. Tasks are dropped once it is closed. Thread-safe. */
-public final class TaskThread implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(TaskThread.class);
-    private static final long CLOSE_TIMEOUT_MS = 30_000;
-
-    private final String name;
-    private final ScheduledThreadPoolExecutor executor;
+public final class TaskThread implements Supervised, AutoCloseable {
+    private final SupervisedExecutor executor;
 
     /** Creates the thread, which starts with the first task. */
     public TaskThread(String name) {
-        this.name = name;
-        executor =
-                new ScheduledThreadPoolExecutor(1, task -> daemon(name, task), new ThreadPoolExecutor.DiscardPolicy());
-        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    }
-
-    /** Returns a daemon thread that has not been started. */
-    public static Thread daemon(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
+        executor = new SupervisedExecutor(name).discardingLateTasks();
     }
 
     /** Runs a task as soon as possible. */
@@ -39,12 +25,20 @@ public final class TaskThread implements AutoCloseable {
 
     /** Runs a task after a delay. */
     public void after(long delayMs, Runnable task) {
-        var unused = executor.schedule(() -> run(task), delayMs, TimeUnit.MILLISECONDS);
+        var unused = executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);
     }
 
-    /** Runs a task now, and then repeatedly. */
+    /** Runs a task now, and then repeatedly, also if it throws. */
     public void every(long intervalMs, Runnable task) {
-        var unused = executor.scheduleWithFixedDelay(() -> run(task), 0, intervalMs, TimeUnit.MILLISECONDS);
+        execute(() -> repeat(intervalMs, task));
+    }
+
+    private void repeat(long intervalMs, Runnable task) {
+        try {
+            task.run();
+        } finally {
+            after(intervalMs, () -> repeat(intervalMs, task));
+        }
     }
 
     /** Passes the result or the failure of a future to an action on this thread. */
@@ -52,24 +46,13 @@ public final class TaskThread implements AutoCloseable {
         var unused = future.whenComplete((result, failure) -> execute(() -> action.accept(result, failure)));
     }
 
-    private void run(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException | Error e) {
-            log.error("A task of the thread {} failed", name, e);
-        }
+    @Override
+    public List<Progress> threads() {
+        return executor.threads();
     }
 
-    /** Waits for the running task. It is not interrupted, because an interrupt closes the files that it uses. */
     @Override
     public void close() {
-        executor.shutdown();
-        try {
-            if (!executor.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                log.warn("The thread {} did not end within {} ms", name, CLOSE_TIMEOUT_MS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        executor.stop();
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.kraft.concurrent;
 
+import org.jspecify.annotations.Nullable;
 import io.splashdam.broker.observe.EventLine;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -20,6 +21,7 @@ public final class Waiting {
     private final CompletableFuture<String> aborted;
     private final long startNs = System.nanoTime();
     private long nextLineMs = FIRST_LINE_MS;
+    private volatile @Nullable String currentReason;
 
     /**
      * Creates the object at the beginning of a start.
@@ -35,6 +37,11 @@ public final class Waiting {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
     }
 
+    /** Returns what the start is waiting for, or null. Any thread may call it. */
+    public @Nullable String reason() {
+        return currentReason;
+    }
+
     /** Blocks briefly before the caller tries again. */
     public void pause(String reason) throws IOException {
         pause(aborted, reason);
@@ -46,10 +53,12 @@ public final class Waiting {
         do {
             pause(either, reason);
         } while (!future.isDone() || future.isCompletedExceptionally());
+        currentReason = null;
         return future.join();
     }
 
     private void pause(CompletableFuture<?> wakeUp, String reason) throws IOException {
+        currentReason = reason;
         try {
             wakeUp.get(PAUSE_MS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

@@ -1,5 +1,6 @@
 package io.splashdam.kraft.controller;
 
+import io.splashdam.kraft.concurrent.Components;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.kraft.formation.NodeStatus;
 import io.splashdam.server.login.NodeAuthentication;
@@ -36,8 +37,8 @@ public final class ControllerListener implements FrameHandler {
         this.status = status;
     }
 
-    /** Binds the port, and returns the action that closes it. */
-    public AutoCloseable open(Endpoint address, NodeAuthentication authentication) throws IOException {
+    /** Binds the port until the components are closed. */
+    public void open(Endpoint address, NodeAuthentication authentication, Components components) throws IOException {
         ListenerSettings settings = ListenerSettings.defaults(1, MEMORY_BYTES);
         SocketListener socket = SocketListener.start(
                 address.host(),
@@ -45,7 +46,8 @@ public final class ControllerListener implements FrameHandler {
                 settings,
                 new SharedLimits(settings),
                 authentication.protect(address, this));
-        return socket::abort;
+        components.onClose(socket::abort);
+        socket.threads().forEach(components::supervise);
     }
 
     /** Passes all further requests to the controller. */

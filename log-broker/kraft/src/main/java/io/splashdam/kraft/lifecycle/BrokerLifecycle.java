@@ -20,6 +20,7 @@ public final class BrokerLifecycle {
     private final long brokerEpoch;
     private final long intervalMs;
     private State state = State.RECOVERING;
+    private boolean wantsFence;
 
     /** Defines what the broker requests from the controller. */
     public enum State {
@@ -59,6 +60,11 @@ public final class BrokerLifecycle {
         }
     }
 
+    /** Sets whether the broker requests to be fenced while it is running. */
+    public void setFenced(boolean isFenced) {
+        wantsFence = isFenced;
+    }
+
     /** Begins the controlled shutdown. */
     public void shutDown() {
         if (!hasEnded()) {
@@ -76,7 +82,7 @@ public final class BrokerLifecycle {
                 .setBrokerId(brokerId)
                 .setBrokerEpoch(brokerEpoch)
                 .setCurrentMetadataOffset(metadataOffset)
-                .setWantFence(state == State.RECOVERING)
+                .setWantFence(state == State.RECOVERING || (state == State.RUNNING && wantsFence))
                 .setWantShutDown(state == State.SHUTTING_DOWN);
     }
 
@@ -88,7 +94,7 @@ public final class BrokerLifecycle {
         } else if (error == Errors.NONE && state == State.SHUTTING_DOWN && response.shouldShutDown()) {
             state = State.STOPPED;
         }
-        boolean isSettled = state == State.RECOVERING || (state == State.RUNNING && !response.isFenced());
+        boolean isSettled = state == State.RECOVERING || (state == State.RUNNING && response.isFenced() == wantsFence);
         return error == Errors.NONE && isSettled ? intervalMs : Math.min(intervalMs, SHORT_INTERVAL_MS);
     }
 }

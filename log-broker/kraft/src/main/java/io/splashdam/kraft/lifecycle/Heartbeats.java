@@ -1,5 +1,8 @@
 package io.splashdam.kraft.lifecycle;
 
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Supervised;
+import java.util.List;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.rpc.ControllerChannel;
@@ -17,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends the heartbeats of a {@link BrokerLifecycle}. Thread-safe; a thread of its own owns the state. */
-public final class Heartbeats implements AutoCloseable {
+public final class Heartbeats implements Supervised, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Heartbeats.class);
 
     /** Covers the session of another broker that has died, because the controller waits for all active brokers. */
@@ -32,6 +35,7 @@ public final class Heartbeats implements AutoCloseable {
     private final ControllerChannel channel;
     private final LongSupplier metadataOffset;
     private final Runnable onReplaced;
+    private volatile boolean wantsFence;
     private boolean isInFlight;
     private long sentAtNs;
 
@@ -60,6 +64,15 @@ public final class Heartbeats implements AutoCloseable {
         thread.execute(lifecycle::unfence);
         sendNow();
         return unfenced;
+    }
+
+    /** Sets whether the running broker requests to be fenced. Called by one thread. */
+    public void setFenced(boolean isFenced) {
+        if (isFenced != wantsFence) {
+            wantsFence = isFenced;
+            thread.execute(() -> lifecycle.setFenced(isFenced));
+            sendNow();
+        }
     }
 
     /** Returns whether the controller has confirmed within the given time that the broker is not fenced. */
@@ -132,6 +145,11 @@ public final class Heartbeats implements AutoCloseable {
                 send();
             }
         });
+    }
+
+    @Override
+    public List<Progress> threads() {
+        return thread.threads();
     }
 
     @Override

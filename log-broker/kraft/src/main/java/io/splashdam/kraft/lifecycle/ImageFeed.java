@@ -1,5 +1,8 @@
 package io.splashdam.kraft.lifecycle;
 
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Supervised;
+import java.util.List;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.controller.MetadataListener;
@@ -22,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Passes the latest metadata to the broker, on a thread of its own. Images that arrive meanwhile are skipped. The starting
  * thread owns the state until it calls {@link #subscribe}.
  */
-public final class ImageFeed implements AutoCloseable {
+public final class ImageFeed implements Supervised, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ImageFeed.class);
     private static final long RETRY_MS = 1_000;
 
@@ -134,6 +137,11 @@ public final class ImageFeed implements AutoCloseable {
     /** Returns a future that completes when the listener has applied an image in which this broker is not fenced. */
     public CompletableFuture<Void> unfenced() {
         return unfenced;
+    }
+
+    @Override
+    public List<Progress> threads() {
+        return thread.threads();
     }
 
     @Override

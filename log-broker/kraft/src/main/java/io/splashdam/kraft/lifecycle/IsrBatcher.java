@@ -1,5 +1,7 @@
 package io.splashdam.kraft.lifecycle;
 
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.replication.IsrChange;
 import io.splashdam.broker.replication.IsrChannel;
 import io.splashdam.kraft.concurrent.TaskThread;
@@ -20,7 +22,7 @@ import org.apache.kafka.common.requests.AlterPartitionRequest;
  * Sends changes of the in-sync replicas. One request is in flight, and the changes that arrive meanwhile form the next. Each
  * leader epoch of a partition has at most one change waiting. Thread-safe; a thread of its own owns the state.
  */
-public final class IsrBatcher implements IsrChannel, AutoCloseable {
+public final class IsrBatcher implements IsrChannel, Supervised, AutoCloseable {
     /** Stays well below the 10,000 records that the controller writes for one operation. */
     private static final int MAX_CHANGES_PER_REQUEST = 2_000;
 
@@ -84,6 +86,11 @@ public final class IsrBatcher implements IsrChannel, AutoCloseable {
             batch.add(waiting.remove());
         }
         return batch;
+    }
+
+    @Override
+    public List<Progress> threads() {
+        return thread.threads();
     }
 
     @Override

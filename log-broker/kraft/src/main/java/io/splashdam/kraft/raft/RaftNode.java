@@ -1,9 +1,11 @@
 package io.splashdam.kraft.raft;
 
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
+import io.splashdam.kraft.concurrent.KafkaThread;
 import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.kraft.concurrent.Components;
-import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.formation.FirstVoters;
 import io.splashdam.kraft.formation.NodeIdentity;
 import io.splashdam.kraft.formation.QuorumDirectory;
@@ -133,10 +135,11 @@ public final class RaftNode {
         };
         var expiration = new TimingWheelExpirationService(components.add(new SystemTimer(THREADS + "expiration")));
         components.onClose(expiration::shutdown);
+        var connections = NetworkClients.create(THREADS + identity.nodeId(), quorum.requestTimeoutMs(), security);
         var network = new KafkaNetworkChannel(
-                Time.SYSTEM,
+                new KafkaThread(THREADS + "outbound", new Progress(connections::wakeup), components),
                 listener,
-                NetworkClients.create(THREADS + identity.nodeId(), quorum.requestTimeoutMs(), security),
+                connections,
                 quorum.requestTimeoutMs(),
                 "splashdam-raft");
         network.start();
@@ -190,6 +193,8 @@ public final class RaftNode {
         var loader = components.add(new MetadataLoader.Builder()
                 .setNodeId(nodeId)
                 .setThreadNamePrefix(THREADS)
+                .setTime(new KafkaThread(
+                        THREADS + "metadata-loader", new Progress(Trait.IDLE_WHEN_PARKED, Trait.LONG_STEPS), components))
                 .setFaultHandler(this::onLoadFault)
                 .setHighWaterMarkAccessor(client::highWatermark)
                 .build());
@@ -207,7 +212,9 @@ public final class RaftNode {
 
     /** Starts the thread of the Raft client. A leader resigns when the components are closed. */
     public void start() {
-        Thread thread = TaskThread.daemon(THREADS + "io", this::poll);
+        var progress = new Progress(Trait.IDLE_WHEN_PARKED);
+        components.supervise(progress);
+        Thread thread = progress.newThread(THREADS + "io", true, this::poll);
         thread.start();
         components.onClose(() -> {
             var unused = client.shutdown(isMajorityStopped(true) ? 0 : RESIGN_TIMEOUT_MS);
@@ -229,6 +236,7 @@ public final class RaftNode {
     private void pollRound() {
         long startNs = System.nanoTime();
         for (int i = 0; i < POLLS_PER_ROUND && client.isRunning(); i++) {
+            Progress.advance();
             client.poll();
         }
         LockSupport.parkNanos(MIN_ROUND_NS - (System.nanoTime() - startNs));

@@ -1,6 +1,7 @@
 package io.splashdam.kraft.rpc;
 
-import io.splashdam.kraft.concurrent.TaskThread;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.server.login.ClientSecurity;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * completes the futures. They fail with a {@link TimeoutException} if no active controller has answered; the request may
  * have taken effect nevertheless.
  */
-public final class ControllerChannel implements AutoCloseable {
+public final class ControllerChannel implements Supervised, AutoCloseable {
     private static final int MAX_QUEUED_REQUESTS = 10_000;
 
     /** The interval at which a waiting request looks for a new controller, and the delay after a failure. */
@@ -37,6 +38,7 @@ public final class ControllerChannel implements AutoCloseable {
     private final Supplier<Optional<Node>> activeController;
     private final int timeoutMs;
     private final NetworkClient client;
+    private final Progress progress = new Progress();
     private final Thread thread;
     private volatile boolean isClosed;
 
@@ -56,7 +58,7 @@ public final class ControllerChannel implements AutoCloseable {
         this.activeController = activeController;
         this.timeoutMs = timeoutMs;
         client = NetworkClients.create(name, timeoutMs, security);
-        thread = TaskThread.daemon(name, this::run);
+        thread = progress.newThread(name, true, this::run);
         thread.start();
     }
 
@@ -84,9 +86,11 @@ public final class ControllerChannel implements AutoCloseable {
         while (!isClosed) {
             Call call = queue.poll();
             if (call == null) {
-                poll(IDLE_POLL_MS);
+                Progress.idle();
+                client.poll(IDLE_POLL_MS, Time.SYSTEM.milliseconds());
                 continue;
             }
+            Progress.advance();
             try {
                 complete(call);
             } catch (RuntimeException e) {
@@ -109,7 +113,7 @@ public final class ControllerChannel implements AutoCloseable {
                 }
                 maySend = call.isRetried();
             }
-            poll(RETRY_MS);
+            poll();
         }
         fail(call);
     }
@@ -120,7 +124,7 @@ public final class ControllerChannel implements AutoCloseable {
         ClientRequest request = client.newClientRequest(controller.idString(), call.request(), nowMs, true);
         client.send(request, nowMs);
         while (isPending(call) && activeController.get().orElse(controller).equals(controller)) {
-            for (ClientResponse response : poll(RETRY_MS)) {
+            for (ClientResponse response : poll()) {
                 if (response.requestHeader().correlationId() == request.correlationId()) {
                     if (response.versionMismatch() != null) {
                         throw response.versionMismatch();
@@ -137,14 +141,20 @@ public final class ControllerChannel implements AutoCloseable {
         return !isClosed && Time.SYSTEM.hiResClockMs() < call.deadlineMs();
     }
 
-    private List<ClientResponse> poll(long maxWaitMs) {
-        return client.poll(maxWaitMs, Time.SYSTEM.milliseconds());
+    private List<ClientResponse> poll() {
+        Progress.advance();
+        return client.poll(RETRY_MS, Time.SYSTEM.milliseconds());
     }
 
     private static void fail(Call call) {
         call.response()
                 .completeExceptionally(new TimeoutException(
                         "No active controller has answered. Check that a majority of the controllers is running."));
+    }
+
+    @Override
+    public List<Progress> threads() {
+        return List.of(progress);
     }
 
     /** Fails all pending requests and ends the thread. */

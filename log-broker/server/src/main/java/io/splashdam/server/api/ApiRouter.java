@@ -132,7 +132,7 @@ public final class ApiRouter implements FrameHandler {
         apis = broker.image().isCluster() ? SupportedApis.ALL : SupportedApis.SINGLE_NODE;
         decoder = new RequestDecoder(apis);
         produce = new Produce(lookup, listener, broker.ring(), broker.verifier(), config, broker.clock());
-        fetch = new Fetch(new FetchSources(lookup, listener, sessions, config, broker.controlPlane()), broker.clock());
+        fetch = new Fetch(new FetchSources(lookup, listener, sessions, config, broker.controlPlane()), broker::onFollowerFetch, broker.clock());
         routePartitions(broker);
         routeTopics(broker);
         routeGroups(broker);

@@ -40,6 +40,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Fetch {
     private final FetchSources sources;
     private final FetchSessions sessions;
+    private final Runnable onFollower;
     private final InstantSource clock;
     private final Set<DelayedFetch> waiting = ConcurrentHashMap.newKeySet();
 
@@ -48,7 +49,8 @@ final class Fetch {
 
     private volatile boolean isClosing;
 
-    Fetch(FetchSources sources, InstantSource clock) {
+    Fetch(FetchSources sources, Runnable onFollower, InstantSource clock) {
+        this.onFollower = onFollower;
         this.sources = sources;
         this.sessions = sources.sessions();
         this.clock = clock;
@@ -60,6 +62,9 @@ final class Fetch {
             DecodedRequest.Fetch decoded,
             RequestContext requestContext,
             RequestTimer.TimedRequest timedRequest) {
+        if (decoded.request().replicaId() >= 0 && sources.listener().isInterBroker()) {
+            onFollower.run();
+        }
         FetchSessions.SessionLookup found = sessions.find(
                 decoded.request(),
                 clock.millis(),

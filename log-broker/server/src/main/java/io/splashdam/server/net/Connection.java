@@ -1,5 +1,6 @@
 package io.splashdam.server.net;
 
+import io.splashdam.broker.supervision.Progress;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
@@ -371,6 +372,7 @@ public final class Connection {
     private void process(ByteBuf frame) {
         int bytes = frame.readableBytes();
         currentFrameBytes = bytes;
+        Progress.advance();
         try {
             socketListener.handler().onFrame(this, new Frame(frame));
         } catch (RuntimeException | Error unexpected) {

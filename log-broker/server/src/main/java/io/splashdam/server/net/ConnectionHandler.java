@@ -1,5 +1,6 @@
 package io.splashdam.server.net;
 
+import io.splashdam.broker.supervision.Progress;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -27,6 +28,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
+        Progress.advance();
         connection.readComplete();
     }
 

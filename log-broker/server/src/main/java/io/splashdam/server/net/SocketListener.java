@@ -1,21 +1,20 @@
 package io.splashdam.server.net;
 
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
+import io.splashdam.broker.supervision.Supervised;
+import java.util.List;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 // Futures are ignored, because Netty reports failures to the pipeline.
 @SuppressWarnings("FutureReturnValueIgnored")
-public final class SocketListener implements AutoCloseable {
+public final class SocketListener implements Supervised, AutoCloseable {
     private static final long SECOND_MS = 1_000;
 
     private final ListenerSettings settings;
@@ -43,7 +42,7 @@ public final class SocketListener implements AutoCloseable {
     private final @Nullable PendingLogins logins;
     private final RateLimitedLog log = new RateLimitedLog();
     private final DescriptorReserve reserve = DescriptorReserve.ofProcess();
-    private final EventLoopGroup loops;
+    private final EventLoops loops;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final ChannelGroup channels;
     private final AtomicInteger accepted = new AtomicInteger();
@@ -71,10 +70,7 @@ public final class SocketListener implements AutoCloseable {
         this.handler = handler;
         this.logins = handler instanceof SecuredHandler secured ? new PendingLogins(secured.loginLimits()) : null;
         this.tickMs = Math.max(10, Math.min(SECOND_MS, Math.min(settings.idleMs(), settings.receiveTimeoutMs()) / 4));
-        this.loops = new MultiThreadIoEventLoopGroup(
-                settings.networkThreads(),
-                new DefaultThreadFactory("splashdam-net", true),
-                hasEpoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+        this.loops = new EventLoops("splashdam-net", settings.networkThreads(), hasEpoll, Trait.NOT_NEEDED_TO_FOLLOW);
         this.channels = new DefaultChannelGroup(loops.next());
         try {
             this.acceptor = bind(at, hasEpoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
@@ -133,6 +129,11 @@ public final class SocketListener implements AutoCloseable {
     /** Returns the address that this listener is bound to, with the actual port. */
     public InetSocketAddress address() {
         return (InetSocketAddress) acceptor.localAddress();
+    }
+
+    @Override
+    public List<Progress> threads() {
+        return loops.threads();
     }
 
     /** Returns the number of open connections. */

@@ -27,7 +27,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  * that have changed. Used by one thread at a time, because a request is only sent after the previous response.
  */
 final class FetchConnection implements LeaderConnection {
-    private static final short FETCH_VERSION = 18;
+    static final short FETCH_VERSION = 18;
     private static final short LIST_OFFSETS_VERSION = 7;
     private static final int NO_SESSION = 0;
     private static final long LATEST = -1;

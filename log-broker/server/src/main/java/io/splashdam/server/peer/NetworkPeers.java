@@ -1,14 +1,14 @@
 package io.splashdam.server.peer;
 
+import org.apache.kafka.common.message.FetchRequestData;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Supervised;
+import io.splashdam.server.net.EventLoops;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.splashdam.broker.Authentication;
@@ -44,7 +44,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to other brokers at the addresses that the metadata has for them. Thread-safe. */
-public final class NetworkPeers implements Peers {
+public final class NetworkPeers implements Peers, Supervised {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
 
     private final int nodeId;
@@ -53,7 +53,7 @@ public final class NetworkPeers implements Peers {
     private final ClientSecurity security;
     private final Map<String, String> clientSettings;
     private final Supplier<ClusterImage> image;
-    private final EventLoopGroup loops;
+    private final EventLoops loops;
     private final Bootstrap bootstrap;
     private final Map<Destination, PeerConnection> shared = new ConcurrentHashMap<>();
 
@@ -88,10 +88,7 @@ public final class NetworkPeers implements Peers {
         this.listener = listener;
         this.image = image;
         boolean hasEpoll = Epoll.isAvailable();
-        loops = new MultiThreadIoEventLoopGroup(
-                config.network().limits().threads(),
-                new DefaultThreadFactory("splashdam-peer", true),
-                hasEpoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+        loops = new EventLoops("splashdam-peer", config.network().limits().threads(), hasEpoll);
         bootstrap = new Bootstrap()
                 .channel(hasEpoll ? EpollSocketChannel.class : NioSocketChannel.class)
                 .option(ChannelOption.ALLOCATOR, Buffers.pool())
@@ -104,6 +101,12 @@ public final class NetworkPeers implements Peers {
     @Override
     public LeaderConnection connectToLeader(int leaderId, long brokerEpoch) {
         return new FetchConnection(connect(leaderId), nodeId, brokerEpoch, replication);
+    }
+
+    @Override
+    public void ping(int brokerId) {
+        var request = new FetchRequestData().setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(nodeId));
+        var unused = send(brokerId, request, FetchConnection.FETCH_VERSION);
     }
 
     @Override
@@ -180,6 +183,11 @@ public final class NetworkPeers implements Peers {
         }
         BrokerImage current = image.get().broker(connected.id());
         return current != null && current.epoch() == connected.epoch() && !current.isFenced();
+    }
+
+    @Override
+    public List<Progress> threads() {
+        return loops.threads();
     }
 
     @Override

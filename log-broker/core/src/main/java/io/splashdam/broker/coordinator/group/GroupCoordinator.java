@@ -2,6 +2,7 @@ package io.splashdam.broker.coordinator.group;
 
 import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.limit.Budgets;
+import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
@@ -137,11 +138,12 @@ public final class GroupCoordinator implements AutoCloseable {
         runtime.resign(partition);
     }
 
-    /** Starts the thread that loads the groups from the log and handles requests. */
-    public void start(Supplier<ClockReading> clock) {
+    /** Starts the thread that loads the groups from the log and handles requests, and returns it. */
+    public Supervised start(Supplier<ClockReading> clock) {
         ShardThread started = new ShardThread("group-coordinator", runtime, clock);
         thread = started;
         started.start();
+        return started;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.splashdam.broker.coordinator.transaction;
 
 import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.TransactionConfig;
@@ -96,11 +97,12 @@ public final class TransactionCoordinator implements AutoCloseable {
         runtime.resign(partition);
     }
 
-    /** Starts the thread that loads the transactions from the log and handles requests. */
-    public void start(Supplier<ClockReading> clock) {
+    /** Starts the thread that loads the transactions from the log and handles requests, and returns it. */
+    public Supervised start(Supplier<ClockReading> clock) {
         ShardThread started = new ShardThread("splashdam-transactions", runtime, clock);
         thread = started;
         started.start();
+        return started;
     }
 
     /**

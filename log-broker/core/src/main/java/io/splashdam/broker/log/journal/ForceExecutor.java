@@ -1,10 +1,11 @@
 package io.splashdam.broker.log.journal;
 
+import io.splashdam.broker.supervision.Progress;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,10 +28,10 @@ final class ForceExecutor implements AutoCloseable {
 
     private static final class ForceTask {
         final @Nullable Force force;
-        final CountDownLatch done;
+        final Semaphore done;
         volatile @Nullable Throwable failure;
 
-        ForceTask(@Nullable Force force, CountDownLatch done) {
+        ForceTask(@Nullable Force force, Semaphore done) {
             this.force = force;
             this.done = done;
         }
@@ -43,7 +44,7 @@ final class ForceExecutor implements AutoCloseable {
             } catch (IOException | RuntimeException | Error e) {
                 failure = e;
             } finally {
-                done.countDown();
+                done.release();
             }
         }
     }
@@ -68,7 +69,7 @@ final class ForceExecutor implements AutoCloseable {
             }
             return;
         }
-        CountDownLatch done = new CountDownLatch(count);
+        Semaphore done = new Semaphore(0);
         ForceTask[] all = new ForceTask[count];
         for (int i = count - 1; i >= 0; i--) {
             all[i] = new ForceTask(forces.get(i), done);
@@ -77,25 +78,17 @@ final class ForceExecutor implements AutoCloseable {
                 all[i].run();
             }
         }
-        await(done);
+        await(done, count);
         for (ForceTask task : all) {
             rethrow(task.failure);
         }
     }
 
-    private static void await(CountDownLatch done) {
-        boolean interrupted = false;
-        while (true) {
-            try {
-                done.await();
-                break;
-            } catch (InterruptedException e) {
-                // A force that has started must be awaited in any case.
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+    /** Ignores interrupts, because a force that has started must be awaited in any case. */
+    private static void await(Semaphore done, int count) {
+        for (int i = 0; i < count; i++) {
+            done.acquireUninterruptibly();
+            Progress.advance();
         }
     }
 
@@ -147,10 +140,11 @@ final class ForceExecutor implements AutoCloseable {
 
     @Override
     public void close() {
-        CountDownLatch done = new CountDownLatch(started);
+        Semaphore done = new Semaphore(0);
+        int count = started;
         for (; started > 0; started--) {
             tasks.add(new ForceTask(null, done));
         }
-        await(done);
+        await(done, count);
     }
 }
