@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.HttpUsers;
@@ -200,6 +201,7 @@ final class BrokerMonitoring {
     }
 
     void onStopped(long stoppingSinceMs, boolean isComplete) {
+        RepeatLog.flush();
         if (!isComplete) {
             log.error(EventLine.of("stop.abandoned")
                     .with("remedy", "a stuck thread holds the data directory until the process ends; the next start recovers it")

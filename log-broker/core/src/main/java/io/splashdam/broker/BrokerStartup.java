@@ -286,7 +286,7 @@ final class BrokerStartup {
     }
 
     void startScrubber(LogDirectory directory, BrokerMonitoring monitoring) {
-        ReplicationThread thread = new ReplicationThread("splashdam-scrubber");
+        var thread = supervisor.add(new ReplicationThread("splashdam-scrubber", Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW));
         toClose.push(thread::stop);
         monitoring.metrics().add(new Scrubber(directory, initial.storage(), thread));
     }

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import java.util.Map;
 import java.util.WeakHashMap;
 import io.splashdam.broker.observe.EventLine;
@@ -44,6 +45,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LogCleanerThread implements Supervised, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LogCleanerThread.class);
+    private static final RepeatLog errors = RepeatLog.of(LogCleanerThread.class);
 
     private static final int VIEW_TIMEOUT_MS = 1_000;
 
@@ -123,7 +125,7 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
                 }
             } catch (RuntimeException | OutOfMemoryError e) {
                 // After an OutOfMemoryError there may be enough memory for the next attempt.
-                log.error("Log compaction failed with an unexpected error and will be retried", e);
+                errors.error("Log compaction failed with an unexpected error and will be retried", e);
             }
         }
     }
@@ -204,7 +206,7 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
         long startNs = System.nanoTime();
         Expiry expiry = new Expiry(clock.millis(), clock.millis(), partition.deletionsKeptFrom());
         if (expiry.keptFrom() < partition.log().cleanedTo()) {
-            log.warn(EventLine.of("compaction.limited")
+            errors.warn(EventLine.of("compaction.limited")
                     .with("partition", partition)
                     .with("offset", expiry.keptFrom())
                     .with("reason", "tombstones and markers are kept for a follower that fetches from this offset")
@@ -260,9 +262,9 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
         }
         if (e instanceof CorruptLogException || e instanceof RuntimeException) {
             damaged.add(partition.log());
-            log.error("{}: compaction failed. The partition is not compacted until the next start", partition, e);
+            errors.error("{}: compaction failed. The partition is not compacted until the next start", partition, e);
         } else {
-            log.warn("{}: compaction failed and will be retried: {}", partition, FailureText.of(e));
+            errors.warn("{}: compaction failed and will be retried: {}", partition, FailureText.of(e));
         }
     }
 

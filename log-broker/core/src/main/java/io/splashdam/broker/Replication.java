@@ -332,6 +332,7 @@ final class Replication implements MetadataListener, AutoCloseable {
             }
             isFailed |= each.log().isFailed();
         }
+        fetchers.values().forEach(ReplicaFetcher::tick);
         if (isFailed && !hasFailed) {
             hasFailed = true;
             listeners.storageFailed().run();

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.follower.Scheduler;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.supervision.Supervised;
@@ -11,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 final class ReplicationThread implements Scheduler, Supervised {
     private final SupervisedExecutor executor;
 
-    ReplicationThread(String name) {
-        executor = new SupervisedExecutor(name).discardingLateTasks();
+    ReplicationThread(String name, Trait... traits) {
+        executor = new SupervisedExecutor(name, traits).discardingLateTasks();
     }
 
     @Override

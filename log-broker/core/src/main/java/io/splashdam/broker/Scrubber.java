@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.config.StorageConfig;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.follower.Scheduler;
@@ -25,15 +26,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads all segments regularly, so that damage is found while other replicas can still repair it. It works in short
  * steps on the thread of its scheduler, which owns the state, and waits between them to keep its rate.
  */
 final class Scrubber implements MetricSource {
-    private static final Logger log = LoggerFactory.getLogger(Scrubber.class);
+    private static final RepeatLog log = RepeatLog.of(Scrubber.class);
 
     /** The first pass waits, because a broker that has just started is busy catching up. */
     private static final long MAX_FIRST_DELAY_MS = 600_000;

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.backup.BackupFile;
 import io.splashdam.broker.backup.Manifest;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SnapshotRequests {
     private static final Logger log = LoggerFactory.getLogger(SnapshotRequests.class);
+    private static final RepeatLog errors = RepeatLog.of(SnapshotRequests.class);
     private static final long POLL_MS = 500;
     private static final List<String> METADATA = List.of("splashdam.properties", "metadata/metadata.log");
 
@@ -39,9 +41,6 @@ final class SnapshotRequests {
     private final LogDirectory directory;
     private final Ring ring;
     private final Executor controllerThread;
-
-    /** What was logged last about the folder, so that it is not logged at every look. Owned by the timer's thread. */
-    private String problem = "";
 
     private SnapshotRequests(Path root, LogDirectory directory, Ring ring, Executor controllerThread) {
         this.folder = new SnapshotFolder(root);
@@ -89,10 +88,7 @@ final class SnapshotRequests {
                 folder.deleteIfAbandoned();
             }
         } catch (IOException | RuntimeException e) {
-            if (!problem.equals(FailureText.of(e))) {
-                problem = FailureText.of(e);
-                log.warn("The snapshot folder in the data directory cannot be used for backups: {}", problem);
-            }
+            errors.warn("The snapshot folder in the data directory cannot be used for backups: {}", FailureText.of(e));
         }
     }
 
@@ -109,7 +105,7 @@ final class SnapshotRequests {
                     .toString());
         } catch (CompletionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            log.warn("A snapshot for a backup failed", cause);
+            errors.warn("A snapshot for a backup failed", cause);
             folder.fail(String.valueOf(cause.getMessage()));
         }
     }

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.coordinator.transaction.EndTransactionRequest;
 import io.splashdam.broker.coordinator.transaction.TransactionListener;
 import io.splashdam.broker.coordinator.transaction.TransactionState;
@@ -13,6 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TransactionEvents implements TransactionListener {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionEvents.class);
+    private static final RepeatLog errors = RepeatLog.of(TransactionEvents.class);
 
     @Override
     public void onTimedOut(String transactionalId, long producerId, int timeoutMs) {
@@ -26,7 +28,7 @@ final class TransactionEvents implements TransactionListener {
     @Override
     public void onEndRejected(
             EndTransactionRequest request, TransactionState known, long knownProducerId, short knownEpoch) {
-        LOG.warn(EventLine.of("transaction.end.refused")
+        errors.warn(EventLine.of("transaction.end.refused")
                 .with("transactional-id", request.transactionalId())
                 .with("asked", request.isCommit() ? "commit" : "abort")
                 .with("version", request.isVersion2() ? 2 : 1)

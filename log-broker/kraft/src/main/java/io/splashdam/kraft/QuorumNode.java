@@ -1,5 +1,6 @@
 package io.splashdam.kraft;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.NodeConsole;
 import io.splashdam.kraft.raft.Resignation;
@@ -288,5 +289,6 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         aborted.complete("the node was stopped");
         supervisor.tryClose(components);
         supervisor.close();
+        RepeatLog.flush();
     }
 }

@@ -136,7 +136,7 @@ public final class KafkaListeners implements ListenerFactory {
         return new RequestTimer(
                 System::nanoTime,
                 broker.metrics().shared(RequestMetrics.class, RequestMetrics::new),
-                new SlowRequestLog(broker.config().slowRequestMs(), System::nanoTime));
+                new SlowRequestLog(broker.config().slowRequestMs()));
     }
 
     private static ListenerSettings settings(NetworkConfig network) {

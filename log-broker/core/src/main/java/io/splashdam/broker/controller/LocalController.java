@@ -1,5 +1,6 @@
 package io.splashdam.broker.controller;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
@@ -20,8 +21,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Changes the metadata of a single node. Requests can come from any thread; the {@link MetadataShard} handles them one after the
@@ -37,7 +36,7 @@ public final class LocalController implements Controller {
      */
     static final int PRODUCER_ID_BLOCK = 1000;
 
-    private static final Logger log = LoggerFactory.getLogger(LocalController.class);
+    private static final RepeatLog log = RepeatLog.of(LocalController.class);
 
     private static final Outcome NOT_RUNNING =
             new Outcome(ErrorCode.BROKER_NOT_AVAILABLE, "The broker is starting or stopping.", null);

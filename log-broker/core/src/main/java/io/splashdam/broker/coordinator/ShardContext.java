@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.record.BatchView;
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ShardContext<S extends CoordinatorShard> {
     private static final Logger LOG = LoggerFactory.getLogger(ShardContext.class);
+    private static final RepeatLog errors = RepeatLog.of(ShardContext.class);
 
     /** How often a shard that waits for its followers checks whether it can be loaded. */
     private static final long LOAD_CHECK_INTERVAL_MS = 10;
@@ -136,7 +138,7 @@ final class ShardContext<S extends CoordinatorShard> {
 
     /** Reloads the shard from its log after it threw an exception, because its state in memory may be inconsistent. */
     private void reloadAfterError(Throwable cause, ClockReading now) {
-        LOG.error(
+        errors.error(
                 "Unexpected error in the coordinator for partition {}. Its state is reloaded from the log.",
                 partition,
                 cause);
@@ -320,7 +322,7 @@ final class ShardContext<S extends CoordinatorShard> {
         try {
             log.append(partition, batch, transaction, whenKnown);
         } catch (RuntimeException e) {
-            LOG.error("Could not write to partition {} of the coordinator's topic.", partition, e);
+            errors.error("Could not write to partition {} of the coordinator's topic.", partition, e);
             whenKnown.accept(new AppendOutcome.Failed(ErrorCode.UNKNOWN_SERVER_ERROR));
         }
     }
@@ -333,7 +335,7 @@ final class ShardContext<S extends CoordinatorShard> {
         if (outcome instanceof AppendOutcome.Failed failed) {
             // A change of the leader is no fault. The shard resigns next.
             if (failed.error() != ErrorCode.NOT_LEADER_OR_FOLLOWER) {
-                LOG.warn(
+                errors.warn(
                         "Could not write to partition {} of the coordinator's topic ({}). Reloading its state from the"
                                 + " log.",
                         partition,
@@ -397,7 +399,7 @@ final class ShardContext<S extends CoordinatorShard> {
             first = loading.onLoaded(now);
         } catch (IOException | RuntimeException e) {
             if (log.isLoadable()) {
-                LOG.error(
+                errors.error(
                         "Could not read partition {} of the coordinator's topic. Trying again in {} ms.",
                         partition,
                         config.reloadBackoffMs(),

@@ -1,5 +1,6 @@
 package io.splashdam.broker.follower;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.failure.FailureText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,8 +24,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Fetches partitions that one broker leads and this broker follows. The next request is sent when the records of the
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>Methods are synchronized, because network threads, the ring and the scheduler call them in turns. None blocks.
  */
 public final class ReplicaFetcher {
-    private static final Logger log = LoggerFactory.getLogger(ReplicaFetcher.class);
+    private static final RepeatLog log = RepeatLog.of(ReplicaFetcher.class);
 
     private final int leaderId;
     private final Services services;
@@ -106,7 +105,16 @@ public final class ReplicaFetcher {
         if (connection == null) {
             connection = services.connections().apply(leaderId);
         }
+        next.expectedMs = services.scheduler().nowMs() + waitMs;
         connection.fetch(positions, (int) waitMs, next);
+    }
+
+    /** Reports a leader that is silent, long before the request times out. Called regularly. */
+    public synchronized void tick() {
+        long nowMs = services.scheduler().nowMs();
+        if (round != null && round.pendingSteps == 0 && round.expectedMs < nowMs && backoff.onWaiting(round.expectedMs, nowMs)) {
+            report("all", "the leader does not respond");
+        }
     }
 
     /** Adds the positions of the replicas that may fetch now. Returns the time until the next request is due. */
@@ -301,6 +309,9 @@ public final class ReplicaFetcher {
     private final class Round implements LeaderConnection.Callback {
         /** The operations in the ring that the next request waits for; 0 until the response has arrived. */
         private int pendingSteps;
+
+        /** When the response is due at the latest. */
+        private long expectedMs = Long.MAX_VALUE;
 
         private Runnable release = () -> {};
 

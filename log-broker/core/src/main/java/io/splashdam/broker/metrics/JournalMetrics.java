@@ -1,5 +1,6 @@
 package io.splashdam.broker.metrics;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.log.journal.Journal;
 import io.splashdam.broker.log.journal.JournalListener;
 import io.splashdam.broker.observe.Counter;
@@ -8,8 +9,6 @@ import io.splashdam.broker.observe.Histogram;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricSource;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Provides metrics about the journal: its entries, the time to force them to disk, and whether they contain their
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * <p>Updated by the flush thread only; read by any thread.
  */
 public final class JournalMetrics implements JournalListener, MetricSource {
-    private static final Logger log = LoggerFactory.getLogger(JournalMetrics.class);
+    private static final RepeatLog log = RepeatLog.of(JournalMetrics.class);
     private static final long NS_PER_MS = 1_000_000;
 
     private final Journal journal;

@@ -1,5 +1,6 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.WrittenBatches;
@@ -16,8 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Assigns offsets to batches, writes them to their segments and passes them to the flush stage. Appends are
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * as failed and all pending appends are rejected.
  */
 final class AppendStage {
-    private static final Logger log = LoggerFactory.getLogger(AppendStage.class);
+    private static final RepeatLog log = RepeatLog.of(AppendStage.class);
     private static final String NO_JOURNAL_SPACE = "The disk has no space left for the journal.";
 
     private final LogDirectory directory;

@@ -1,5 +1,6 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.log.WrittenBatches;
@@ -7,8 +8,6 @@ import io.splashdam.broker.log.directory.LogDirectory;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the checkpointer on its own thread, which forces segments in the background so that journal space can be reused.
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * the cost of the lock does not matter.
  */
 final class CheckpointLoop implements FlushStage.JournalSpace, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(CheckpointLoop.class);
+    private static final RepeatLog log = RepeatLog.of(CheckpointLoop.class);
 
     private final LogDirectory directory;
     private final InstantSource clock;

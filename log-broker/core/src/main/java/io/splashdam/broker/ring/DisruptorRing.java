@@ -1,5 +1,6 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import java.util.concurrent.locks.LockSupport;
 import io.splashdam.broker.supervision.Progress;
 import java.util.List;
@@ -16,8 +17,6 @@ import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Implements the ring for production with the LMAX Disruptor. Any thread publishes, the append thread is the only event
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * loop.
  */
 public final class DisruptorRing implements Ring {
-    private static final Logger log = LoggerFactory.getLogger(DisruptorRing.class);
+    private static final RepeatLog log = RepeatLog.of(DisruptorRing.class);
 
     static final String STOPPED = "The broker is stopping.";
 

@@ -1,5 +1,6 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.WrittenBatches;
 import io.splashdam.broker.log.directory.LogDirectory;
@@ -8,8 +9,6 @@ import io.splashdam.broker.partition.Partition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes written groups durable and acknowledges them. All groups in the queue become one journal entry with one force.
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * owned by the caller.
  */
 final class FlushStage {
-    private static final Logger log = LoggerFactory.getLogger(FlushStage.class);
+    private static final RepeatLog log = RepeatLog.of(FlushStage.class);
 
     private final LogDirectory directory;
     private final FlushQueue flushQueue;

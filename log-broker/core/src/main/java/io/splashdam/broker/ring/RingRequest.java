@@ -1,12 +1,11 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.partition.CommitCallback;
 import io.splashdam.broker.partition.Leadership;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A pending response to an append request. Completes at most once; later completions are ignored. Releases the reserved
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * caller's callback are logged and do not stop the thread.
  */
 abstract class RingRequest {
-    private static final Logger log = LoggerFactory.getLogger(RingRequest.class);
+    private static final RepeatLog log = RepeatLog.of(RingRequest.class);
 
     private final ByteBudget budget;
     private final int bytes;

@@ -1,11 +1,10 @@
 package io.splashdam.broker.ring;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The requests that wait for free slots and bytes in the ring. They are accepted in the order in which they were
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * lock is held meanwhile, so a request may submit others.
  */
 final class WaitingRequests {
-    private static final Logger log = LoggerFactory.getLogger(WaitingRequests.class);
+    private static final RepeatLog log = RepeatLog.of(WaitingRequests.class);
 
     private final Queue<BooleanSupplier> requests = new ConcurrentLinkedQueue<>();
     private final LongAdder added = new LongAdder();

@@ -8,15 +8,13 @@ import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs tasks one after the other on a daemon thread, which starts with the first task. The exception of a task is logged. The
  * thread counts as dead after an {@link Error}, or if a periodic task has ended, because work may be lost for good.
  */
 public final class SupervisedExecutor extends ScheduledThreadPoolExecutor implements Supervised {
-    private static final Logger log = LoggerFactory.getLogger(SupervisedExecutor.class);
+    private static final RepeatLog log = RepeatLog.of(SupervisedExecutor.class);
     private static final long STOP_TIMEOUT_MS = 30_000;
 
     private final String name;

@@ -10,15 +10,13 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Watches the essential threads of one node, on a thread of its own (ADR 80). It never interrupts a thread and never ends
  * the process. Thread-safe.
  */
 public final class Supervisor implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Supervisor.class);
+    private static final RepeatLog log = RepeatLog.of(Supervisor.class);
     private static final int SAMPLES_PER_TIMEOUT = 40;
     private static final long MAX_INTERVAL_MS = 500;
 

@@ -2,6 +2,7 @@ package io.splashdam.broker.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -31,6 +32,7 @@ class JournalMetricsTest {
                 new MemoryDisk(), new LogDirectoryConfig(1, 1 << 20), InstantSource.system(), new Random(1));
         metrics = new JournalMetrics(directory.journal(), () -> nowNs, 500);
         page.add(metrics);
+        RepeatLog.flush();
         lines.start();
         logger.addAppender(lines);
     }

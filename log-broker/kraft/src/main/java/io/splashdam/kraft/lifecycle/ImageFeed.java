@@ -1,5 +1,6 @@
 package io.splashdam.kraft.lifecycle;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.supervision.Supervised;
 import java.util.List;
@@ -18,15 +19,13 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes the latest metadata to the broker, on a thread of its own. Images that arrive meanwhile are skipped. The starting
  * thread owns the state until it calls {@link #subscribe}.
  */
 public final class ImageFeed implements Supervised, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(ImageFeed.class);
+    private static final RepeatLog log = RepeatLog.of(ImageFeed.class);
     private static final long RETRY_MS = 1_000;
 
     private final TaskThread thread = new TaskThread("splashdam-metadata");
@@ -36,7 +35,6 @@ public final class ImageFeed implements Supervised, AutoCloseable {
     private final long brokerEpoch;
     private final ImageConverter converter;
     private @Nullable ClusterImage applied;
-    private String lastFailure = "";
     private boolean isRetryPending;
     private volatile long appliedOffset = -1;
 
@@ -118,13 +116,9 @@ public final class ImageFeed implements Supervised, AutoCloseable {
                 listener.onImage(converted);
                 applied = converted;
             }
-            lastFailure = "";
             return true;
         } catch (IOException | RuntimeException e) {
-            if (!lastFailure.equals(e.toString())) {
-                lastFailure = e.toString();
-                log.error("The metadata at offset {} cannot be applied. The broker keeps trying.", image.offset(), e);
-            }
+            log.error("The metadata at offset {} cannot be applied. The broker keeps trying.", image.offset(), e);
             return false;
         }
     }

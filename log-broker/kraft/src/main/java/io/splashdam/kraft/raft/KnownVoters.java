@@ -1,5 +1,6 @@
 package io.splashdam.kraft.raft;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.kraft.formation.QuorumDirectory;
@@ -10,15 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.kafka.common.Node;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the addresses of the voters, and stores them for the next start. A node then finds its cluster even if all nodes in its
  * settings are gone. Updated by the thread of the metadata loader; any thread may read it.
  */
 final class KnownVoters {
-    private static final Logger log = LoggerFactory.getLogger(KnownVoters.class);
+    private static final RepeatLog log = RepeatLog.of(KnownVoters.class);
 
     private final QuorumDirectory directory;
     private final String listener;

@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.access.Authorizer;
@@ -82,15 +83,13 @@ import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes each request to the class that implements its API, and encodes the response. Called on the event loops of the
  * connections. Does not keep requests.
  */
 public final class ApiRouter implements FrameHandler {
-    private static final Logger log = LoggerFactory.getLogger(ApiRouter.class);
+    private static final RepeatLog log = RepeatLog.of(ApiRouter.class);
 
     /** JoinGroup and SyncGroup, whose responses wait for other members of the group. */
     private static final Set<Short> WAITS_FOR_GROUP = Set.of((short) 11, (short) 14);
@@ -172,7 +171,7 @@ public final class ApiRouter implements FrameHandler {
         Topics topics = broker.topics();
         DynamicBrokerConfig config = broker.dynamicConfig();
         route(3, MetadataRequestData.class, new Metadata(listener, images, topics, config));
-        route(19, CreateTopicsRequestData.class, new CreateTopics(images, topics, config, broker.clock()));
+        route(19, CreateTopicsRequestData.class, new CreateTopics(images, topics, config));
         route(20, DeleteTopicsRequestData.class, new DeleteTopics(images, topics, config));
         route(37, CreatePartitionsRequestData.class, new CreatePartitions(images, topics));
         route(75, DescribeTopicPartitionsRequestData.class, new DescribeTopicPartitions(listener, config));
@@ -182,7 +181,7 @@ public final class ApiRouter implements FrameHandler {
         GroupCoordinator groups = broker.groups();
         GroupAdmin admin = broker.groups().admin();
         Topics topics = broker.topics();
-        var topicCreation = new StreamsTopicCreation(topics, broker.clock());
+        var topicCreation = new StreamsTopicCreation(topics);
         route(8, OffsetCommitRequestData.class, new OffsetCommit(images, groups));
         route(9, OffsetFetchRequestData.class, new OffsetFetch(lookup, groups));
         route(

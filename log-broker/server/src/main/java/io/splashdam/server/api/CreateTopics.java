@@ -13,7 +13,6 @@ import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.controller.Topics.NewTopic;
 import io.splashdam.broker.controller.Topics.PartitionReplicas;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,13 +44,11 @@ final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
     private final Supplier<ClusterImage> images;
     private final Topics topics;
     private final DynamicBrokerConfig brokerConfig;
-    private final RejectedTopicLog rejectedTopicLog;
 
-    CreateTopics(Supplier<ClusterImage> images, Topics topics, DynamicBrokerConfig brokerConfig, InstantSource clock) {
+    CreateTopics(Supplier<ClusterImage> images, Topics topics, DynamicBrokerConfig brokerConfig) {
         this.images = images;
         this.topics = topics;
         this.brokerConfig = brokerConfig;
-        this.rejectedTopicLog = new RejectedTopicLog(clock);
     }
 
     @Override
@@ -120,7 +117,7 @@ final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
             if (outcome.isDone()) {
                 return created(newTopic, outcome, permissions);
             }
-            rejectedTopicLog.onRefused(topic.name(), outcome, requestContext);
+            RejectedTopicLog.onRefused(topic.name(), outcome, requestContext);
             return refused(outcome, topic.name());
         });
     }

@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.ProgressListener;
 import io.splashdam.server.net.Connection;
@@ -9,8 +10,6 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A Fetch request that waits for records (long polling). It reads again whenever one of its partitions has progressed.
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * number of waiting requests is limited by {@code max.connections} and {@code connection.queued.max.requests}.
  */
 final class DelayedFetch implements ProgressListener {
-    private static final Logger log = LoggerFactory.getLogger(DelayedFetch.class);
+    private static final RepeatLog log = RepeatLog.of(DelayedFetch.class);
 
     private final Connection connection;
     private final PendingResponse pendingResponse;

@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
@@ -28,8 +29,6 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * DeleteRecords (key 21), versions 0 to 2: advances the log start offset of partitions. The offset -1 stands for the
@@ -54,7 +53,7 @@ record DeleteRecords(
     private static final long HIGH_WATERMARK = -1;
     private static final long NO_OFFSET = -1;
 
-    private static final Logger log = LoggerFactory.getLogger(DeleteRecords.class);
+    private static final RepeatLog log = RepeatLog.of(DeleteRecords.class);
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(

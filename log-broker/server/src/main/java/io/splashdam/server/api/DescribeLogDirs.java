@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
@@ -19,8 +20,6 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsTopic;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * DescribeLogDirs (key 35), versions 1 to 5: returns the log directory, the size of its file system, and the size of
@@ -46,7 +45,7 @@ record DescribeLogDirs(
     // one.
     private static final long NO_LAG = 0;
 
-    private static final Logger log = LoggerFactory.getLogger(DescribeLogDirs.class);
+    private static final RepeatLog log = RepeatLog.of(DescribeLogDirs.class);
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(

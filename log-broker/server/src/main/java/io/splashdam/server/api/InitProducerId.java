@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.controller.Controller;
@@ -9,8 +10,6 @@ import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * InitProducerId (key 22), versions 0 to 5: returns a producer id and epoch, for idempotent and for transactional
@@ -31,7 +30,7 @@ record InitProducerId(Controller controller, TransactionCoordinator transactions
     private static final long NO_PRODUCER_ID = -1;
     private static final int FIRST_WITH_FENCED = 4;
 
-    private static final Logger log = LoggerFactory.getLogger(InitProducerId.class);
+    private static final RepeatLog log = RepeatLog.of(InitProducerId.class);
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(

@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.AclOperation;
@@ -47,6 +48,7 @@ record ListOffsets(PartitionLookup lookup) implements RequestHandler<ListOffsets
     private static final long EARLIEST_PENDING_UPLOAD = -6;
 
     private static final Logger log = LoggerFactory.getLogger(ListOffsets.class);
+    private static final RepeatLog errors = RepeatLog.of(ListOffsets.class);
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(ListOffsetsRequestData request, RequestContext requestContext) {
@@ -125,7 +127,7 @@ record ListOffsets(PartitionLookup lookup) implements RequestHandler<ListOffsets
             log.debug("Cannot look up time {} in {}: {}", wanted.timestamp(), partition, e.getMessage());
             return refused(wanted, ErrorCode.INVALID_RECORD);
         } catch (IOException e) {
-            log.error("Cannot look up time {} in {}", wanted.timestamp(), partition, e);
+            errors.error("Cannot look up time {} in {}", wanted.timestamp(), partition, e);
             return refused(wanted, ErrorCode.KAFKA_STORAGE_ERROR);
         }
     }

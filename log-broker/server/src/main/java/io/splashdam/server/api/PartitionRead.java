@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.EpochEnd;
@@ -16,8 +17,6 @@ import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The result of reading one partition for a Fetch request: a slice of the log, nothing, or an error. The slice keeps
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the event loop that reads. The slice is released by {@link #toResponse} or {@link #release}.
  */
 final class PartitionRead {
-    private static final Logger log = LoggerFactory.getLogger(PartitionRead.class);
+    private static final RepeatLog log = RepeatLog.of(PartitionRead.class);
 
     private final FetchedPartition response;
     private final long offset;

@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.routing.Verification;
@@ -16,8 +17,6 @@ import io.splashdam.server.wire.ProduceResponse;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A Produce request whose batches are being appended. Passes the batches of each partition (a row) to the ring, and
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * all rows visible to the thread that completes the last one.
  */
 final class ProduceInFlight {
-    private static final Logger log = LoggerFactory.getLogger(ProduceInFlight.class);
+    private static final RepeatLog log = RepeatLog.of(ProduceInFlight.class);
 
     private static final short ACKS_NONE = 0;
     private static final short ALL = -1;

@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.history.HistoryFiles;
 import io.splashdam.broker.history.HistoryPage;
@@ -12,12 +13,10 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Serves the state-change log of a cluster's broker in a tagged field of DescribeLogDirs (ADR 30). */
 record StateChangePages(LogDirectory directory, Executor maintenance) {
-    private static final Logger log = LoggerFactory.getLogger(StateChangePages.class);
+    private static final RepeatLog log = RepeatLog.of(StateChangePages.class);
 
     /** Returns the response, or null if the request does not ask for the log. */
     @Nullable

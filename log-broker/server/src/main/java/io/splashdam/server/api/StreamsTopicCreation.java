@@ -7,7 +7,6 @@ import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.controller.Topics.NewTopic;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -25,11 +24,9 @@ final class StreamsTopicCreation {
     private static final int MAX_ERRORS_IN_STATUS = 3;
 
     private final Topics topicOperations;
-    private final RejectedTopicLog rejectedTopicLog;
 
-    StreamsTopicCreation(Topics topicOperations, InstantSource clock) {
+    StreamsTopicCreation(Topics topicOperations) {
         this.topicOperations = topicOperations;
-        this.rejectedTopicLog = new RejectedTopicLog(clock);
     }
 
     /** Completes with a sentence about the topics that cannot be created, or with an empty text. */
@@ -74,7 +71,7 @@ final class StreamsTopicCreation {
         if (outcome.isDone() || outcome.error() == ErrorCode.TOPIC_ALREADY_EXISTS) {
             return "";
         }
-        rejectedTopicLog.onRefused(topic, outcome, requestContext);
+        RejectedTopicLog.onRefused(topic, outcome, requestContext);
         return topic + " (" + outcome.message() + ")";
     }
 

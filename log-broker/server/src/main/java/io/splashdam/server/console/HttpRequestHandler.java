@@ -3,6 +3,7 @@ package io.splashdam.server.console;
 import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE;
 import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_URI_TOO_LONG;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -42,6 +43,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored")
 final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger log = LoggerFactory.getLogger(HttpRequestHandler.class);
+    private static final RepeatLog errors = RepeatLog.of(HttpRequestHandler.class);
 
     private final Pages pages;
     private final Executor probeThreads;
@@ -114,7 +116,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         try {
             return pages.at(request);
         } catch (RuntimeException | LinkageError unexpected) {
-            log.error("The page {} could not be created", request.uri().getRawPath(), unexpected);
+            errors.error("The page {} could not be created", request.uri().getRawPath(), unexpected);
             return Page.error(Page.SERVER_ERROR, "This page failed; see the log for the cause");
         }
     }

@@ -1,5 +1,6 @@
 package io.splashdam.server.net;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.supervision.Supervised;
@@ -40,7 +41,7 @@ public final class SocketListener implements Supervised, AutoCloseable {
     private final SharedLimits limits;
     private final FrameHandler handler;
     private final @Nullable PendingLogins logins;
-    private final RateLimitedLog log = new RateLimitedLog();
+    private final RepeatLog log = RepeatLog.of("io.splashdam.server.net");
     private final DescriptorReserve reserve = DescriptorReserve.ofProcess();
     private final EventLoops loops;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -260,9 +261,6 @@ public final class SocketListener implements Supervised, AutoCloseable {
     @SuppressWarnings("NonAtomicVolatileUpdate")
     private void sweep() {
         tick++;
-        if (tick * tickMs % SECOND_MS < tickMs) {
-            log.tick();
-        }
         long now = tick;
         for (Connection connection : connections) {
             if (connection.isIdle(now, tickMs)) {
@@ -302,7 +300,7 @@ public final class SocketListener implements Supervised, AutoCloseable {
         return limits.budget();
     }
 
-    RateLimitedLog log() {
+    RepeatLog log() {
         return log;
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.server.sasl;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.config.OAuthConfig;
 import io.splashdam.broker.failure.FailureText;
@@ -19,12 +20,10 @@ import java.util.concurrent.TimeUnit;
 import org.jose4j.jwk.JsonWebKey;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.lang.JoseException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Holds the public keys of an issuer of tokens (JWKS, RFC 7517). If they cannot be read again, the old ones stay. Thread-safe. */
 final class SigningKeys {
-    private static final Logger log = LoggerFactory.getLogger(SigningKeys.class);
+    private static final RepeatLog log = RepeatLog.of(SigningKeys.class);
     private static final int TIMEOUT_MS = 5_000;
     private static final int MAX_BYTES = 1 << 20;
 

@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.routing;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -18,12 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends the markers of this broker's transaction coordinator to the leaders of their partitions. Thread-safe. */
 public final class MarkerRouter implements MarkerSender {
-    private static final Logger LOG = LoggerFactory.getLogger(MarkerRouter.class);
+    private static final RepeatLog LOG = RepeatLog.of(MarkerRouter.class);
 
     private final Leaders leaders;
     private final MarkerWriter local;

@@ -1,5 +1,6 @@
 package io.splashdam.broker.simulation.cluster;
 
+import io.splashdam.broker.supervision.RepeatLog;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -23,6 +24,8 @@ final class LoggedErrors extends AppenderBase<ILoggingEvent> implements AutoClos
     LoggedErrors() {
         boolean isTracing = Boolean.getBoolean("simulation.trace");
         FIRST.remove();
+        // An error of an earlier run must not hide the same one in this run.
+        RepeatLog.flush();
         start();
         logger.addAppender(this);
         logger.setAdditive(isTracing);
