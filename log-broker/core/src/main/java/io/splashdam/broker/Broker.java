@@ -17,7 +17,6 @@ import io.splashdam.broker.controller.BrokerConfigChanges;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.GroupConfigChanges;
 import io.splashdam.broker.controller.Topics;
-import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.routing.TransactionVerifier;
 import io.splashdam.broker.coordinator.transaction.MarkerWriter;
@@ -117,12 +116,13 @@ public final class Broker implements AutoCloseable {
         LocalStorage storage = new LocalStorage(directory, partitions, ring, config, monitoring.topics());
         coordinators = startup.createCoordinators(loaded, this::image, ring, topics, monitoring);
         mode.start(storage, image, this::publish, groups().admin()::onTopicDeleted, coordinators);
-        coordinators.start(this::readClocks).forEach(supervisor::add);
+        coordinators.start(startup.expiryClock()::read).forEach(supervisor::add);
 
         clusterClient = startup.createClusterClient(loaded, this::image);
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
         startup.startLogCleaner(storage, monitoring);
         maintenance = startup.startMaintenance(storage);
+        startup.compareClocks(loaded, this::image, maintenance, monitoring);
         startup.startScrubber(directory, monitoring);
         startup.createNewUsers(controller, security);
         mode.addMetrics(monitoring.metrics());
@@ -203,10 +203,6 @@ public final class Broker implements AutoCloseable {
     private @Nullable SecurityImage loadedSecurity() {
         ClusterImage loaded = image;
         return loaded == null ? null : loaded.security();
-    }
-
-    private ClockReading readClocks() {
-        return new ClockReading(System.nanoTime() / 1_000_000, clock.millis());
     }
 
     private void publish(ClusterImage changed) {

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import java.util.concurrent.TimeUnit;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.partition.NewProducers;
 import io.splashdam.broker.controller.MetadataMemory;
@@ -56,6 +57,7 @@ final class BrokerStartup {
     private final Disk disk;
     private final Broker.Threads threads;
     private final InstantSource clock;
+    private final ExpiryClock expiryClock;
     private final RandomGenerator random;
     private final Deque<AutoCloseable> toClose;
     private final Supervisor supervisor;
@@ -88,6 +90,7 @@ final class BrokerStartup {
         this.disk = disk;
         this.threads = threads;
         this.clock = clock;
+        this.expiryClock = new ExpiryClock(clock, () -> System.nanoTime() / 1_000_000, controlPlane == null);
         this.random = random;
         this.toClose = toClose;
         this.budgets = initial.newBudgets(new LimitEvents(clock));
@@ -100,6 +103,10 @@ final class BrokerStartup {
 
     InstantSource clock() {
         return clock;
+    }
+
+    ExpiryClock expiryClock() {
+        return expiryClock;
     }
 
     Deque<AutoCloseable> toClose() {
@@ -266,7 +273,7 @@ final class BrokerStartup {
                 storage.directory(),
                 partitions,
                 storage.ring(),
-                clock,
+                expiryClock,
                 config.current().cleaning()));
         config.addListener(changed -> cleaner.reconfigure(changed.cleaning()));
         cleaner.start();
@@ -279,10 +286,20 @@ final class BrokerStartup {
  new SupervisedExecutor("splashdam-maintenance", Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW));
         toClose.push(timer::stop);
         LongSupplier producerExpirationMs = () -> config.current().storage().producerIdExpirationMs();
-        new Maintenance(partitions, storage.ring(), storage.directory().writeOutage(), producerExpirationMs)
+        new Maintenance(partitions, storage.ring(), storage.directory().writeOutage(), expiryClock, producerExpirationMs)
                 .every(initial.storage().retentionCheckIntervalMs(), timer);
         mode.serveBackups(storage, timer);
         return timer;
+    }
+
+    void compareClocks(
+            NodeMode.Loaded loaded, Supplier<ClusterImage> images, ScheduledExecutorService timer, BrokerMonitoring monitoring) {
+        monitoring.metrics().add(expiryClock);
+        Peers peers = loaded.peers();
+        if (peers != null) {
+            var clocks = new PeerClocks(expiryClock, peers, images);
+            var unused = timer.scheduleWithFixedDelay(clocks::tick, 0, PeerClocks.TICK_MS, TimeUnit.MILLISECONDS);
+        }
     }
 
     void startScrubber(LogDirectory directory, BrokerMonitoring monitoring) {

@@ -22,7 +22,6 @@ import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.AppendTask;
 import io.splashdam.broker.ring.Ring;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -58,7 +57,7 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
     private final LogDirectory directory;
     private final Partitions partitions;
     private final Ring ring;
-    private final InstantSource clock;
+    private final ExpiryClock clock;
     private final CleanerThrottle throttle;
     private volatile CleaningConfig config;
     private final Progress progress = new Progress(Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW);
@@ -75,7 +74,7 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
     private record Candidate(Partition partition, CleanablePart part) {}
 
     LogCleanerThread(
-            LogDirectory directory, Partitions partitions, Ring ring, InstantSource clock, CleaningConfig config) {
+            LogDirectory directory, Partitions partitions, Ring ring, ExpiryClock clock, CleaningConfig config) {
         this.directory = directory;
         this.partitions = partitions;
         this.ring = ring;
@@ -159,7 +158,7 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
 
     private List<Candidate> candidates() {
         LogCleaner cleaner = directory.cleaner();
-        long nowMs = clock.millis();
+        long nowMs = clock.earliestMs();
         List<Candidate> due = new ArrayList<>();
         for (Partition partition : partitions.all()) {
             PartitionLog each = partition.log();
@@ -204,7 +203,7 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
             return false;
         }
         long startNs = System.nanoTime();
-        Expiry expiry = new Expiry(clock.millis(), clock.millis(), partition.deletionsKeptFrom());
+        Expiry expiry = clock.expiry(partition.deletionsKeptFrom());
         if (expiry.keptFrom() < partition.log().cleanedTo()) {
             errors.warn(EventLine.of("compaction.limited")
                     .with("partition", partition)

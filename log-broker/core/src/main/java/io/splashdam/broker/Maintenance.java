@@ -19,9 +19,11 @@ final class Maintenance {
     private final Partitions partitions;
     private final Ring ring;
     private final WriteOutage writeOutage;
+    private final ExpiryClock clock;
     private final LongSupplier producerExpirationMs;
 
-    Maintenance(Partitions partitions, Ring ring, WriteOutage writeOutage, LongSupplier producerExpirationMs) {
+    Maintenance(Partitions partitions, Ring ring, WriteOutage writeOutage, ExpiryClock clock, LongSupplier producerExpirationMs) {
+        this.clock = clock;
         this.writeOutage = writeOutage;
         this.partitions = partitions;
         this.ring = ring;
@@ -33,9 +35,10 @@ final class Maintenance {
     }
 
     void run() {
+        clock.check();
         for (Partition partition : partitions.all()) {
             // A full ring rejects the task. The next round repeats it.
-            ring.tryRun(nowMs -> maintain(partition, nowMs));
+            ring.tryRun(wallMs -> maintain(partition, clock.earliestMs()));
         }
     }
 
@@ -46,7 +49,7 @@ final class Maintenance {
         try {
             // First, because a failure of the retention must not keep producers from expiring.
             partition.writer().expireProducers(nowMs, producerExpirationMs.getAsLong());
-            partition.log().retention().maintain(nowMs, partition.highWatermark());
+            partition.log().retention().maintain(nowMs, partition.highWatermark(), partition.isLeader());
         } catch (CorruptLogException e) {
             partition.log().damage().report(e);
         } catch (IOException e) {

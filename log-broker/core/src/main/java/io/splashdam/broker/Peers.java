@@ -1,5 +1,7 @@
 package io.splashdam.broker;
 
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.coordinator.routing.TransactionPeers;
@@ -10,6 +12,9 @@ import java.util.function.Supplier;
 
 /** Sends requests to the other brokers of a cluster. Thread-safe; only {@link #close} blocks. */
 public interface Peers extends TransactionPeers, AutoCloseable {
+    /** The tagged field of DescribeCluster that asks for a broker's system time. The response has 8 bytes, in ms. */
+    int WALL_CLOCK_TAG = 21_316;
+
     /**
      * Returns a new connection on which this broker fetches as a follower.
      *
@@ -19,6 +24,9 @@ public interface Peers extends TransactionPeers, AutoCloseable {
 
     /** Sends an empty fetch, from which a broker learns that it can be reached. Ignores the outcome. */
     default void ping(int brokerId) {}
+
+    /** Returns the system time of a broker. The result is empty if the broker does not tell it, like Apache Kafka. */
+    CompletableFuture<OptionalLong> wallClockOf(int brokerId);
 
     /** Returns the requests of the in-process client. */
     BrokerRequests clientRequests();

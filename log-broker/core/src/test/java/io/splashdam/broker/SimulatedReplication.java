@@ -1,5 +1,8 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.compaction.Expiry;
+import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
@@ -16,6 +19,8 @@ public final class SimulatedReplication {
     private final Replication replication;
     private final StepAside stepAside;
     private final Maintenance maintenance;
+    private final ExpiryClock clock;
+    private final PeerClocks peerClocks;
 
     /** Recovers the logs that an image assigns to its node. */
     public static void recover(LogDirectory directory, ClusterImage image, BrokerConfig config) throws IOException {
@@ -43,8 +48,10 @@ public final class SimulatedReplication {
         stepAside = new StepAside(broker.partitions(), broker.image().get(), ports.aside(), ports.scheduler());
         replication = new Replication(
                 storage, broker.image().get(), ports.controller(), stepAside, ports.peers(), ports.scheduler(), listeners);
+        clock = new ExpiryClock(broker.clock(), ports.scheduler()::nowMs, false);
+        peerClocks = new PeerClocks(clock, ports.peers(), broker.image());
         maintenance =
-                new Maintenance(broker.partitions(), broker.ring(), directory.writeOutage(), () -> Long.MAX_VALUE);
+                new Maintenance(broker.partitions(), broker.ring(), directory.writeOutage(), clock, () -> Long.MAX_VALUE);
     }
 
     /** Holds the simulated parts. */
@@ -63,7 +70,17 @@ public final class SimulatedReplication {
         return (keepsFollowing ? stepAside.resign(id -> true) : stepAside.withdraw())::end;
     }
 
+    public ClockReading readClocks() {
+        return clock.read();
+    }
+
+    public Expiry expiryOf(Partition partition) {
+        return clock.expiry(partition.deletionsKeptFrom());
+    }
+
+    /** Does the work of the maintenance thread. */
     public void applyRetention() {
+        peerClocks.tick();
         maintenance.run();
     }
 

@@ -43,6 +43,15 @@ public final class LogRetention {
      * the high watermark and the checkpoint. Returns the number of bytes that were removed.
      */
     public long maintain(long nowMs, long highWatermark) throws IOException {
+        return maintain(nowMs, highWatermark, true);
+    }
+
+    /**
+     * Applies the retention settings like {@link #maintain(long, long)}.
+     *
+     * @param isLeader if false, no record is deleted because of its age. A follower takes the leader's log start offset
+     */
+    public long maintain(long nowMs, long highWatermark, boolean isLeader) throws IOException {
         log.requireUsable();
         if (log.appender().hasStaged()) {
             return 0;
@@ -54,7 +63,7 @@ public final class LogRetention {
         long removable = Math.min(highWatermark, log.coverage().checkpointOffset());
         IOException notRolled = rollIfExpired(removable, nowMs);
         long before = log.sizeBytes();
-        long newStart = Retention.startOffset(retained(nowMs), log.config(), before, removable);
+        long newStart = Retention.startOffset(retained(nowMs, isLeader), log.config(), before, removable);
         if (newStart > log.startOffset()) {
             advanceStartOffset(newStart);
         } else {
@@ -88,11 +97,11 @@ public final class LogRetention {
                 && nowMs - Retention.timeOf(segment) > log.config().retentionMs();
     }
 
-    private List<Retention.Candidate> retained(long nowMs) throws IOException {
+    private List<Retention.Candidate> retained(long nowMs, boolean isLeader) throws IOException {
         Segment[] all = log.segments().all();
         List<Retention.Candidate> candidates = new ArrayList<>(all.length - 1);
         for (int i = 0; i + 1 < all.length; i++) {
-            boolean isExpired = isExpired(all[i], nowMs);
+            boolean isExpired = isLeader && isExpired(all[i], nowMs);
             candidates.add(new Retention.Candidate(all[i + 1].baseOffset(), all[i].sizeBytes(), isExpired));
         }
         return candidates;

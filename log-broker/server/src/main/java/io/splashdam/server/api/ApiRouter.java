@@ -244,7 +244,7 @@ public final class ApiRouter implements FrameHandler {
         route(46, ApiMessage.class, new Reassignments(images));
         route(55, DescribeQuorumRequestData.class, new DescribeQuorum(listener, images, controller, broker.clock()));
         route(57, UpdateFeaturesRequestData.class, new UpdateFeatures(images, controller));
-        route(60, DescribeClusterRequestData.class, new DescribeCluster(listener));
+        route(60, DescribeClusterRequestData.class, new DescribeCluster(listener, broker.clock()));
     }
 
     private void routeToControllers(Broker broker) {

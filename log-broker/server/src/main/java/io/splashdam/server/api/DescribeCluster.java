@@ -1,5 +1,9 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.Peers;
+import java.time.InstantSource;
+import java.nio.ByteBuffer;
+import io.splashdam.server.wire.TaggedFields;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.Node;
 import java.util.concurrent.CompletionStage;
@@ -12,11 +16,11 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * DescribeCluster (key 60), versions 0 to 2: returns the brokers of the cluster (KIP-700).
  *
  * <p>From version 1, clients can ask for brokers or controllers; only brokers are supported. From version 2, they can
- * ask for fenced brokers (KIP-1073).
+ * ask for fenced brokers (KIP-1073). Other brokers ask for the system time with a tagged field (ADR 78).
  *
  * <p>Requires no permission.
  */
-record DescribeCluster(AdvertisedListener listener) implements RequestHandler<DescribeClusterRequestData> {
+record DescribeCluster(AdvertisedListener listener, InstantSource clock) implements RequestHandler<DescribeClusterRequestData> {
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
 
@@ -34,6 +38,10 @@ record DescribeCluster(AdvertisedListener listener) implements RequestHandler<De
         }
         if (request.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(requestContext.permissions()));
+        }
+        if (TaggedFields.find(request, Peers.WALL_CLOCK_TAG).isPresent()) {
+            byte[] time = ByteBuffer.allocate(Long.BYTES).putLong(clock.millis()).array();
+            TaggedFields.add(response, Peers.WALL_CLOCK_TAG, time);
         }
         ListenerView view = listener.view();
         response.setClusterId(view.image().clusterId())

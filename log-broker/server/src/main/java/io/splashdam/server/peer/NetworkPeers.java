@@ -4,6 +4,10 @@ import org.apache.kafka.common.message.FetchRequestData;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.server.net.EventLoops;
+import java.util.OptionalLong;
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
@@ -125,6 +129,17 @@ public final class NetworkPeers implements Peers, Supervised {
                         TransactionMessages.ADD_PARTITIONS_VERSION)
                 .thenApply(response ->
                         TransactionMessages.results(transactions, (AddPartitionsToTxnResponseData) response));
+    }
+
+    @Override
+    public CompletableFuture<OptionalLong> wallClockOf(int brokerId) {
+        var request = new DescribeClusterRequestData();
+        request.unknownTaggedFields().add(new RawTaggedField(WALL_CLOCK_TAG, new byte[0]));
+        return send(brokerId, request, (short) 0)
+                .thenApply(response -> response.unknownTaggedFields().stream()
+                        .filter(field -> field.tag() == WALL_CLOCK_TAG)
+                        .mapToLong(field -> ByteBuffer.wrap(field.data()).getLong())
+                        .findAny());
     }
 
     @Override

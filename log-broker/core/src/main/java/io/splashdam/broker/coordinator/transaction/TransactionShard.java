@@ -106,7 +106,7 @@ final class TransactionShard implements CoordinatorShard {
             entry.startedAtMs = now.toMonotonicMs(stored.startMs());
         }
         entry.stored = stored;
-        entry.updatedAtMs = now.toMonotonicMs(stored.updateMs());
+        entry.updatedAtMs = now.toLatestMonotonicMs(stored.updateMs());
         entry.retryAtMs = TransactionEntry.NEVER;
         entry.retryBackoffMs = 0;
         entry.unmarked = Set.of();

@@ -7,7 +7,6 @@ import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.GroupListener;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
@@ -80,7 +79,7 @@ final class SimulatedBroker {
                 new SimulatedReplication.Ports(controller, machine.session(), peers, process, next -> image = next));
         process.every(500, ring::stepCheckpoint);
         process.every(1_000, replication::applyRetention);
-        process.every(300, new SimulatedCleaner(time, this, clock)::step);
+        process.every(300, new SimulatedCleaner(time, this, replication)::step);
     }
 
     static LogDirectoryConfig directoryConfig(int id, Timeline time) {
@@ -95,7 +94,7 @@ final class SimulatedBroker {
     /** Lets waiting fetches, the coordinators and the ring take up the work that a step has left for them. */
     void afterStep() {
         waitingFetches.removeIf(ServedFetch::poll);
-        if (coordinators.doWork(new ClockReading(time.nowMs(), clock.millis())) > 0) {
+        if (coordinators.doWork(replication.readClocks()) > 0) {
             process.after(time.between(0, 2), () -> {});
         }
         RingUsage usage = ring.usage();

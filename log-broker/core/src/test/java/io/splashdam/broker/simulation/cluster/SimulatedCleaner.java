@@ -2,7 +2,6 @@ package io.splashdam.broker.simulation.cluster;
 
 import io.splashdam.broker.log.disk.CorruptLogException;
 import java.util.Collections;
-import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.cleaner.CleanerConfig;
@@ -10,7 +9,7 @@ import io.splashdam.broker.log.cleaner.LogCleaner;
 import io.splashdam.broker.log.cleaner.LogCleaning;
 import io.splashdam.broker.partition.Partition;
 import java.io.IOException;
-import java.time.InstantSource;
+import io.splashdam.broker.SimulatedReplication;
 import java.util.List;
 
 /** Runs the real log cleaner of a broker in small steps, so that elections and truncations happen during a cleaning. */
@@ -19,13 +18,13 @@ final class SimulatedCleaner {
 
     private final Timeline time;
     private final SimulatedBroker broker;
-    private final InstantSource clock;
+    private final SimulatedReplication replication;
     private boolean isCleaning;
 
-    SimulatedCleaner(Timeline time, SimulatedBroker broker, InstantSource clock) {
+    SimulatedCleaner(Timeline time, SimulatedBroker broker, SimulatedReplication replication) {
         this.time = time;
         this.broker = broker;
-        this.clock = clock;
+        this.replication = replication;
     }
 
     void step() throws IOException {
@@ -47,7 +46,7 @@ final class SimulatedCleaner {
         LogCleaner cleaner = broker.directory.cleaner();
         CleanablePart part;
         try {
-            part = cleaner.cleanablePart(log, partition.lastStableOffset(), clock.millis());
+            part = cleaner.cleanablePart(log, partition.lastStableOffset(), replication.readClocks().earliestWallMs());
         } catch (CorruptLogException e) {
             return;
         }
@@ -60,7 +59,7 @@ final class SimulatedCleaner {
                             log.appender().cleaningSnapshot(),
                             MEMORY,
                             LogCleaning.Throttle.UNLIMITED,
-                            new Expiry(clock.millis(), clock.millis(), partition.deletionsKeptFrom())));
+                            replication.expiryOf(partition)));
         }
     }
 

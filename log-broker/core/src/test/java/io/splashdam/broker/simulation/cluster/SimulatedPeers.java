@@ -1,5 +1,7 @@
 package io.splashdam.broker.simulation.cluster;
 
+import java.util.OptionalLong;
+import java.time.InstantSource;
 import io.splashdam.broker.Peers;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -83,6 +85,12 @@ final class SimulatedPeers implements Peers {
             broker.coordinators.transactions().verify(request, result::complete);
         }
         return result.thenApply(response -> byPartition(request.partitions(), response::of));
+    }
+
+    @Override
+    public CompletableFuture<OptionalLong> wallClockOf(int brokerId) {
+        InstantSource clock = cluster.machine(brokerId).wallClock();
+        return call(brokerId, broker -> CompletableFuture.completedFuture(OptionalLong.of(clock.millis())));
     }
 
     private static Map<TopicPartition, ErrorCode> byPartition(

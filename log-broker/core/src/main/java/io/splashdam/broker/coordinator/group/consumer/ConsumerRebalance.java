@@ -186,7 +186,7 @@ public final class ConsumerRebalance {
         int intervalMs = ConsumerGroupTimes.of(config, image.groupConfigs(group.groupId()))
                 .assignmentIntervalMs();
         return group.assignmentTimestampMs() > 0
-                && now.nowMs() - now.toMonotonicMs(group.assignmentTimestampMs()) < intervalMs;
+                && now.isWithin(group.assignmentTimestampMs(), intervalMs);
     }
 
     /**

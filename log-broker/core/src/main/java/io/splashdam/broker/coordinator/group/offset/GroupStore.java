@@ -136,7 +136,7 @@ public final class GroupStore {
 
     private StoredOffset stored(byte[] value, ClockReading now) {
         CommittedOffset offset = OffsetCommitRecords.readValue(value);
-        return new StoredOffset(offset, now.toMonotonicMs(offset.commitTimestampMs()), offsetsReplayed++);
+        return new StoredOffset(offset, now.toLatestMonotonicMs(offset.commitTimestampMs()), offsetsReplayed++);
     }
 
     private void put(OffsetCommitRecords.Key key, StoredOffset offset) {
@@ -233,7 +233,7 @@ public final class GroupStore {
             StoredGroup group = GroupMetadataRecords.readValue(value);
             long stateTimestampMs = group.stateTimestampMs() == -1 ? now.wallMs() : group.stateTimestampMs();
             int sizeBytes = value.length + group.members().size() * GroupMemory.MEMBER_BYTES / 2;
-            former = groups.put(groupId, new Stored(group, now.toMonotonicMs(stateTimestampMs), sizeBytes));
+            former = groups.put(groupId, new Stored(group, now.toLatestMonotonicMs(stateTimestampMs), sizeBytes));
             memory.members().add(groupId, sizeBytes);
         }
         memory.members().add(groupId, former == null ? 0 : -former.sizeBytes());

@@ -134,7 +134,7 @@ public final class StreamsHeartbeat {
                     "Tasks are assigned after the initial wait of group.streams.initial.rebalance.delay.ms.");
         } else if (group.assignmentEpoch() < group.epoch()) {
             long lastMs = group.assignmentTimestampMs();
-            if (lastMs > 0 && now.nowMs() - now.toMonotonicMs(lastMs) < settings.assignmentIntervalMs()) {
+            if (lastMs > 0 && now.isWithin(lastMs, settings.assignmentIntervalMs())) {
                 status(
                         Code.ASSIGNMENT_DELAYED,
                         "Tasks are assigned again when group.streams.assignment.interval.ms has passed.");
