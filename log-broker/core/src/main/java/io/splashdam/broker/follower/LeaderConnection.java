@@ -76,6 +76,9 @@ public interface LeaderConnection {
 
         /** Called if the leader cannot be reached or does not respond in time. The connection is not used again. */
         void onFailure(String reason);
+
+        /** Called if there is no memory for the records of a partition. The connection is not used again. */
+        void onTooLarge(TopicIdPartition id, String reason);
     }
 
     /** Sends a fetch request that waits at most {@code maxWaitMs} for records. */

@@ -175,6 +175,18 @@ public final class ReplicaFetcher {
         }
     }
 
+    /** Delays only the partition that has caused the failure. */
+    private synchronized void handleTooLarge(Round failed, TopicIdPartition id, String reason) {
+        if (round == failed) {
+            Follower follower = followers.get(id);
+            if (follower != null) {
+                delay(follower, reason);
+            }
+            disconnect();
+            wakeUp();
+        }
+    }
+
     private synchronized void handleResponse(
             Round answered, Map<TopicIdPartition, Fetched> partitions, Runnable release) {
         if (round != answered) {
@@ -188,13 +200,22 @@ public final class ReplicaFetcher {
         partitions.forEach((id, fetched) -> {
             Follower follower = followers.get(id);
             if (follower != null && !follower.partition().isClosed()) {
-                act(answered, follower, follower.decide(fetched, services.scheduler().nowMs()), adjustments);
+                act(answered, follower, decide(follower, fetched), adjustments);
             }
         });
         if (!adjustments.isEmpty()) {
             services.scheduler().schedule(0, () -> services.adjuster().accept(adjustments));
         }
         finishStep(answered);
+    }
+
+    /** An unexpected error in one partition must not fail the response for the others. */
+    private Follower.Action decide(Follower follower, Fetched fetched) {
+        try {
+            return follower.decide(fetched, services.scheduler().nowMs());
+        } catch (RuntimeException e) {
+            return new Follower.Retry(e.toString());
+        }
     }
 
     private void act(Round current, Follower follower, Follower.Action action, List<LogAdjustment> adjustments) {
@@ -323,6 +344,11 @@ public final class ReplicaFetcher {
         @Override
         public void onFailure(String reason) {
             handleFailure(this, reason);
+        }
+
+        @Override
+        public void onTooLarge(TopicIdPartition id, String reason) {
+            handleTooLarge(this, id, reason);
         }
     }
 }

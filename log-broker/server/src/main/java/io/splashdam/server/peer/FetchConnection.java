@@ -41,7 +41,7 @@ final class FetchConnection implements LeaderConnection {
     private int sessionId = NO_SESSION;
     private int sessionEpoch;
 
-    private record Key(Uuid topicId, int partition) {
+    record Key(Uuid topicId, int partition) {
         static Key of(TopicIdPartition id) {
             return new Key(
                     new Uuid(id.topicId().getMostSignificantBits(), id.topicId().getLeastSignificantBits()),
@@ -85,7 +85,17 @@ final class FetchConnection implements LeaderConnection {
                 request,
                 FETCH_VERSION,
                 (response, frame) -> onResponse((FetchResponseData) response, frame, callback),
-                callback::onFailure));
+                reason -> onFailure(reason, callback)));
+    }
+
+    private void onFailure(String reason, Callback callback) {
+        ByteBuffer head = connection.refusedHead();
+        Position cause = head == null ? null : session.get(FetchResponseHead.lastPartition(head));
+        if (cause == null) {
+            callback.onFailure(reason);
+        } else {
+            callback.onTooLarge(cause.id(), reason);
+        }
     }
 
     private void add(List<FetchRequestData.FetchTopic> topics, Key key, Position position) {

@@ -1,5 +1,6 @@
 package io.splashdam.server.peer;
 
+import io.netty.util.internal.PlatformDependent;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -52,6 +53,7 @@ final class PeerConnection {
     private @Nullable Channel channel;
     private @Nullable ApiVersionsResponseData versions;
     private volatile @Nullable String failure;
+    private volatile @Nullable ByteBuffer refusedHead;
     private int nextCorrelationId;
     private long silentMs;
     private boolean isLoggingIn;
@@ -103,11 +105,7 @@ final class PeerConnection {
                                     .addLast(tls.client()
                                             .newHandler(opened.alloc(), address.getHostString(), address.getPort()));
                         }
-                        opened.pipeline()
-                                .addLast(
-                                        new LengthFieldBasedFrameDecoder(
-                                                Integer.MAX_VALUE, 0, LENGTH_BYTES, 0, LENGTH_BYTES),
-                                        new Receiver());
+                        opened.pipeline().addLast(new Frames(), new Receiver());
                     }
                 })
                 .connect(address);
@@ -214,7 +212,6 @@ final class PeerConnection {
     private void onFrame(ByteBuf frame) {
         Sent sent = inFlight.element();
         ApiMessage response = sent.wire().decodeResponse(frame.nioBuffer());
-        silentMs = 0;
         sent.request().onResponse().accept(response, frame);
         // Removed last, so that the request fails if its response cannot be processed.
         inFlight.remove(sent);
@@ -229,6 +226,12 @@ final class PeerConnection {
         } else if (failure == null) {
             loop.schedule(this::watch, WATCH_INTERVAL_MS, TimeUnit.MILLISECONDS);
         }
+    }
+
+    /** Returns the beginning of a response if the connection has failed because there was no memory for it. */
+    @Nullable
+    ByteBuffer refusedHead() {
+        return refusedHead;
     }
 
     boolean isClosed() {
@@ -262,6 +265,24 @@ final class PeerConnection {
         }
     }
 
+    private static long freeDirectBytes() {
+        return PlatformDependent.maxDirectMemory() - Buffers.pool().metric().usedDirectMemory();
+    }
+
+    private final class Frames extends LengthFieldBasedFrameDecoder {
+        Frames() {
+            super(Integer.MAX_VALUE, 0, LENGTH_BYTES, 0, LENGTH_BYTES);
+            setCumulator(new LargeFrames(PeerConnection::freeDirectBytes));
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
+            // A large response may take longer than the timeout.
+            silentMs = 0;
+            super.channelRead(context, bytes);
+        }
+    }
+
     private final class Receiver extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
@@ -280,7 +301,12 @@ final class PeerConnection {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            fail(TlsFailures.reasonOf(cause));
+            if (cause instanceof LargeFrames.TooLarge tooLarge) {
+                refusedHead = tooLarge.head();
+                fail(String.valueOf(cause.getMessage()));
+            } else {
+                fail(TlsFailures.reasonOf(cause));
+            }
         }
     }
 }
