@@ -92,7 +92,10 @@ final class Follower {
             Action action = onRecords(records);
             return fullCopy.isRunning(nowMs) ? whileCopying(action, records) : requireComplete(action, records);
         }
-        fullCopy.end();
+        // A leader that cannot read its log has noted the request all the same.
+        if (!fetched.equals(new Refused(ErrorCode.KAFKA_STORAGE_ERROR))) {
+            fullCopy.end();
+        }
         if (fetched instanceof Diverged diverged) {
             return onDiverged(diverged.end());
         }
