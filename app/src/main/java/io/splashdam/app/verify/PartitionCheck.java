@@ -1,5 +1,6 @@
 package io.splashdam.app.verify;
 
+import java.util.Objects;
 import io.splashdam.app.layout.PartitionState;
 import io.splashdam.app.verify.Comparison.Mismatch;
 import java.util.Comparator;
@@ -26,6 +27,8 @@ final class PartitionCheck {
     private final Map<Integer, Long> verified = new HashMap<>();
     private final Map<Integer, Long> starts = new HashMap<>();
     private final Map<Integer, String> obstacles = new HashMap<>();
+    private final Map<Integer, CompactedPair> pairs = new HashMap<>();
+    private boolean hasTooManyKeys;
     private PartitionState state;
     private boolean isCompacted;
     private long target = UNKNOWN;
@@ -45,16 +48,19 @@ final class PartitionCheck {
     void beginRound() {
         target = UNKNOWN;
         checkedOffsets = 0;
+        hasTooManyKeys = false;
     }
 
     void beginPass(PartitionState current, boolean compacted) {
         if (current.leader() >= 0 && current.leader() != state.leader()) {
+            List.copyOf(pairs.keySet()).forEach(this::rewind);
             long common = verifiedTo(current.leader());
             verified.replaceAll((broker, offset) -> Math.min(offset, common));
         }
         state = current;
         isCompacted |= compacted;
         verified.keySet().retainAll(state.replicas());
+        pairs.keySet().retainAll(state.replicas());
         starts.clear();
         obstacles.clear();
         previousMismatch = mismatch;
@@ -64,6 +70,12 @@ final class PartitionCheck {
     /** Skips the offsets before a replica's start. Each broker applies the retention on its own. */
     void onStart(int broker, long offset) {
         starts.merge(broker, offset, Math::max);
+        for (int id : List.copyOf(pairs.keySet())) {
+            if ((id == broker || broker == state.leader()) && verifiedTo(id) < offset) {
+                // The skipped records may explain earlier ones.
+                pairs.remove(id);
+            }
+        }
         (broker == state.leader() ? state.replicas() : List.of(broker))
                 .forEach(id -> verified.merge(id, offset, Math::max));
     }
@@ -77,6 +89,7 @@ final class PartitionCheck {
         onObstacle(broker, "it is behind, or its log was shortened");
         if (broker == state.leader()) {
             verified.clear();
+            pairs.clear();
             target = UNKNOWN;
         }
     }
@@ -124,7 +137,37 @@ final class PartitionCheck {
                     onObstacle(id, "it is behind");
                 }
             });
+            if (isCompacted && !hasTooManyKeys) {
+                windows.remove(state.leader());
+                windows.values().forEach(each -> compareKeys(leader, each, offset));
+            }
         }
+    }
+
+    private void compareKeys(Window leader, Window follower, long offset) {
+        CompactedPair pair = pairs.computeIfAbsent(follower.broker(), id -> new CompactedPair());
+        Optional<Mismatch> found = pair.compare(leader, follower, offset);
+        target = Math.max(target, pair.neededEnd());
+        if (found.isPresent()) {
+            mismatch = mismatch == null ? found.get() : mismatch;
+            rewind(follower.broker());
+        }
+    }
+
+    /** Compares a follower again, from the first record that compaction has not explained. */
+    private void rewind(int follower) {
+        verified.merge(follower, Objects.requireNonNull(pairs.remove(follower)).firstUndecided(), Math::min);
+    }
+
+    /** Returns the number of records that are held in memory, because only some replicas have them. */
+    int heldRecords() {
+        return pairs.values().stream().mapToInt(CompactedPair::size).sum();
+    }
+
+    /** Frees these records. The replicas are then reported as not verified. */
+    void dropHeldRecords() {
+        pairs.clear();
+        hasTooManyKeys = true;
     }
 
     /** Returns a difference once two passes have found it. After an unclean election, a follower differs until it has truncated its log. */
@@ -136,7 +179,7 @@ final class PartitionCheck {
     }
 
     boolean isFinished() {
-        return unverified().isEmpty();
+        return difference().isPresent() || state.replicas().stream().allMatch(id -> verifiedTo(id) >= target);
     }
 
     /** Returns the replicas that have not reached the end of the round, unless there is a difference. */
@@ -144,17 +187,20 @@ final class PartitionCheck {
         return difference().isPresent()
                 ? List.of()
                 : state.replicas().stream()
-                        .filter(id -> verifiedTo(id) < target)
+                        .filter(id -> verifiedTo(id) < target || (hasTooManyKeys && id != state.leader()))
                         .map(id -> new Verdict.Unverified(
                                 state.topic(),
                                 state.partition(),
                                 id,
-                                target == UNKNOWN ? null : target - verifiedTo(id),
+                                target == UNKNOWN ? null : Math.max(0, target - verifiedTo(id)),
                                 reason(id)))
                         .toList();
     }
 
     private String reason(int broker) {
+        if (verifiedTo(broker) >= target) {
+            return "too many keys are compacted on only some replicas; select fewer topics, or try again later";
+        }
         boolean hasLeader = state.leader() >= 0 && !obstacles.containsKey(state.leader());
         return obstacles.getOrDefault(
                 broker, hasLeader ? "the comparison has not finished" : "the leader is not available");

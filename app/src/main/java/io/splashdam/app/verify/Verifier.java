@@ -1,5 +1,7 @@
 package io.splashdam.app.verify;
 
+import java.util.Collections;
+import java.util.Comparator;
 import io.splashdam.app.layout.ClusterReader;
 import io.splashdam.app.layout.PartitionState;
 import io.splashdam.shell.BrokerRequests;
@@ -29,6 +31,9 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 final class Verifier {
     /** Bounds the memory: a step holds up to 1 MiB of each replica. */
     private static final int PARTITIONS_PER_STEP = 16;
+
+    /** Bounds the memory for records that only some replicas of compacted partitions have, at about 80 bytes each. */
+    private static final int MAX_HELD_RECORDS = 500_000;
 
     /** A follower learns the high watermark with its next fetch, which can take this long. */
     private static final long PASS_PAUSE_MS = 500;
@@ -83,8 +88,17 @@ final class Verifier {
                 step.add(queue.remove());
             }
             compare(step);
+            limitHeldRecords(step);
             step.stream().filter(PartitionCheck::canContinue).forEach(queue::add);
             progress.print(this::progressLine);
+        }
+    }
+
+    private void limitHeldRecords(List<PartitionCheck> step) {
+        if (step.stream().anyMatch(check -> check.heldRecords() > 0)
+                && checks.values().stream().mapToLong(PartitionCheck::heldRecords).sum() > MAX_HELD_RECORDS) {
+            Collections.max(checks.values(), Comparator.comparingInt(PartitionCheck::heldRecords))
+                    .dropHeldRecords();
         }
     }
 
