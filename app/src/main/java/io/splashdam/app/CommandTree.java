@@ -27,6 +27,7 @@ import io.splashdam.app.run.RunCommand;
 import io.splashdam.app.secure.SecureCommand;
 import io.splashdam.app.secure.UsersCommand;
 import io.splashdam.app.server.BrokerCommand;
+import io.splashdam.app.server.RebuildQuorumCommand;
 import io.splashdam.app.topics.TopicsCommand;
 import io.splashdam.app.trim.DeleteRecordsCommand;
 import io.splashdam.app.verify.VerifyReplicasCommand;
@@ -94,6 +95,7 @@ final class CommandTree {
         commands.put("elect-leaders", ElectLeadersCommand::new);
         commands.put("verify-replicas", VerifyReplicasCommand::new);
         commands.put("repair", RepairCommand::new);
+        commands.put("rebuild-quorum", RebuildQuorumCommand::new);
         commands.put("state-changes", StateChangesCommand::new);
         commands.put("dump-log", DumpLogCommand::new);
         commands.put("secure", SecureCommand::new);

@@ -228,7 +228,7 @@ public final class BrokerCommand implements Callable<Integer> {
      * Converts an exception of the broker, whose message already contains what happened and what to do. An address or
      * directory that is in use is a conflict.
      */
-    private static CommandFailure failure(String flag, Throwable e) {
+    static CommandFailure failure(String flag, Throwable e) {
         String message = String.valueOf(e.getMessage());
         boolean isTaken = hasCause(e, java.net.BindException.class) || message.contains("in use");
         return new CommandFailure(

@@ -4,13 +4,15 @@ import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.log.disk.Disk;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects a node to its cluster. Loaded with {@link ServiceLoader}, so that a single node needs none of the classes.
  *
- * <p>Both methods block until the node has the cluster's current metadata. They wait for other nodes without a time limit.
+ * <p>The methods that start a node block until the node has the cluster's current metadata. They wait for other nodes without a time limit.
  * They throw an {@link IOException} if the node cannot join; its message is a single line with the reason and a remedy.
  */
 public interface ControlPlaneFactory {
@@ -40,6 +42,39 @@ public interface ControlPlaneFactory {
      */
     ControllerNode startController(BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled)
             throws IOException;
+
+    /**
+     * Makes a stopped node the only voter of its cluster, with the metadata that it has.
+     *
+     * @param execute false if the result should only be predicted
+     */
+    RebuildReport rebuildQuorum(Disk disk, boolean execute) throws IOException;
+
+    /**
+     * Describes a rebuild of the quorum.
+     *
+     * @param isController false if the node has been a broker only
+     * @param removedVoters the other voters, in the notation of {@code --quorum}
+     * @param epoch the epoch of the last metadata that is kept
+     * @param offset the end of the metadata that is kept
+     * @param unreadableRecords the number of metadata records that the node had, but has lost by damage
+     * @param partitionsOfOthers the partitions that this node cannot lead without an unclean election
+     * @param unknownLogs the logs of this node whose topics are not in the metadata
+     */
+    record RebuildReport(
+            String clusterId,
+            int nodeId,
+            boolean isController,
+            String removedVoters,
+            int epoch,
+            long offset,
+            long lastChangeMs,
+            long unreadableRecords,
+            @Nullable String damage,
+            int topics,
+            List<String> partitionsOfOthers,
+            List<String> unknownLogs,
+            boolean isRebuilt) {}
 
     /** Represents a running node without a broker. */
     interface ControllerNode extends AutoCloseable {

@@ -5,6 +5,7 @@ import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.kraft.formation.PreviousEpoch;
+import io.splashdam.kraft.formation.QuorumRebuild;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Objects;
@@ -19,14 +20,19 @@ public final class KraftFactory implements ControlPlaneFactory {
             throw new IOException(
                     "process.roles=controller: a controller without a broker cannot be embedded; start it with splashdam broker");
         }
-        return new KraftControlPlane(config, new QuorumNode(config, disk, clock, cancelled), new PreviousEpoch(disk));
+        return new KraftControlPlane(config, QuorumNode.start(config, disk, clock, cancelled), new PreviousEpoch(disk));
     }
 
     @Override
     public ControllerNode startController(
             BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled) throws IOException {
-        var node = new QuorumNode(config, disk, clock, cancelled);
+        var node = QuorumNode.start(config, disk, clock, cancelled);
         node.console().markReady();
         return node;
+    }
+
+    @Override
+    public RebuildReport rebuildQuorum(Disk disk, boolean execute) throws IOException {
+        return QuorumRebuild.run(disk, execute);
     }
 }

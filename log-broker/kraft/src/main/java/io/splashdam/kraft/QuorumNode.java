@@ -78,8 +78,26 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     private final ControllerChannel requests;
     private volatile boolean isClosed;
 
+    /** Thrown if the Raft client has met a rebuilt quorum. The node can join it at its next attempt. */
+    private static final class QuorumRebuiltException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        QuorumRebuiltException(Throwable cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
     /** Blocks until the node has the current metadata. */
-    QuorumNode(BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled) throws IOException {
+    static QuorumNode start(BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled)
+            throws IOException {
+        try {
+            return new QuorumNode(config, disk, clock, cancelled);
+        } catch (QuorumRebuiltException e) {
+            return new QuorumNode(config, disk, clock, cancelled);
+        }
+    }
+
+    private QuorumNode(BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled) throws IOException {
         this.config = config;
         cluster = Objects.requireNonNull(config.cluster());
         aborted = failure.applyToEither(cancelled.thenApply(done -> "the start was cancelled"), Function.identity());
@@ -100,7 +118,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
             ControllerListener listener = openListener(discovery);
             discovery.run();
             SecuredMarker.update(disk, config.authentication());
-            raft = new RaftNode(cluster, directory, toControllers, this::onFault, components);
+            raft = new RaftNode(cluster, directory, toControllers, this::onFault, this::fail, components);
             requests = components.add(
                     new ControllerChannel("splashdam-forwarding", raft::leader, REQUEST_TIMEOUT_MS, toControllers));
             startController(listener);
@@ -113,10 +131,14 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
             }
         } catch (IOException | Error e) {
             close();
+            if (failure.isDone() && directory.metadata().isSuperseded()) {
+                throw new QuorumRebuiltException(e);
+            }
             throw e;
         } catch (Exception e) {
             close();
-            throw new IOException("the metadata in " + directory.log() + " cannot be opened: " + FailureText.of(e), e);
+            throw new IOException("the metadata in " + directory.metadata().path() + " cannot be opened (" + FailureText.of(e)
+ + "): check the disk, its free space and the permissions; if the other controllers are healthy, delete that directory, so that the node copies it from them", e);
         }
         log.info(EventLine.of("cluster.joined")
                 .with("cluster.id", raft.identity().requiredClusterId())
@@ -199,7 +221,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
                 && Boolean.parseBoolean(cluster.raftSettings().get(QuorumConfig.QUORUM_AUTO_JOIN_ENABLE_CONFIG));
         if (joinsAsVoter) {
             raft.setAutoJoin(true);
-            VoterAdmission.await(raft.identity().requiredDirectoryId(), requests, waiting);
+            VoterAdmission.await(raft.voterId(), requests, waiting);
             // Otherwise the node would add itself again as soon as an operator has removed it.
             raft.setAutoJoin(false);
         }

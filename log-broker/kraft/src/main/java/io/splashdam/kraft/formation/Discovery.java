@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,7 @@ public final class Discovery {
     private final Waiting waiting;
     private final ClientSecurity toControllers;
     private final ClientSecurity toBrokers;
+    private final Rejoining rejoining;
     private final Map<Integer, String> loggedProblems = new HashMap<>();
     private int closedHandshakes;
 
@@ -57,12 +59,13 @@ public final class Discovery {
         this.waiting = waiting;
         this.toControllers = toControllers;
         this.toBrokers = toBrokers;
+        rejoining = new Rejoining(directory.metadata());
     }
 
     /** Returns the status of this node. Any thread may call it. */
     public NodeStatus status() {
         return new NodeStatus(
-                directory.identity().withControllers(config.voters()), clock.millis(), waiting.elapsedMs());
+                directory.identity().withControllers(config.voters()), clock.millis(), waiting.elapsedMs(), directory.metadata().rebuild());
     }
 
     /** Blocks until the directory belongs to a cluster. */
@@ -77,8 +80,33 @@ public final class Discovery {
             return;
         }
         do {
-            take(Formation.next(status(), askVoters(), Uuid::randomUuid));
+            Map<Integer, NodeStatus> peers = askVoters();
+            take(Formation.next(status(), peers, Uuid::randomUuid));
+            if (rejoining.isRequired() || peers.values().stream().anyMatch(this::hasReplacedQuorum)) {
+                rejoinAsVoter();
+            }
         } while (!directory.identity().isMember());
+    }
+
+    private boolean hasReplacedQuorum(NodeStatus peer) {
+        return directory.identity().isMember()
+                && directory.identity().requiredClusterId().equals(peer.identity().clusterId())
+                && rejoining.isRequiredBy(peer.rebuild());
+    }
+
+    /** The log stays as it is until another controller leads, because the quorum may have to be rebuilt from it. */
+    private void rejoinAsVoter() throws IOException {
+        NodeIdentity self = directory.identity();
+        Set<Endpoint> addresses = knownAddresses();
+        addresses.remove(self.controllers().get(self.nodeId()));
+        if (directory.metadata().damage() != null
+                && self.controllers().size() < 3
+                && findQuorum(addresses, new ArrayList<>()) == null) {
+            throw rejoining.withoutMajority();
+        }
+        QuorumView quorum = admittedBy(addresses);
+        rejoining.join(quorum);
+        directory.storeControllers(withConfiguredVoters(quorum.controllers()));
     }
 
     /** Checks a member against the voters again, because they may have been started after it. */
@@ -149,10 +177,7 @@ public final class Discovery {
     }
 
     private void joinAsBroker() throws IOException {
-        // The node that was given to --join may have been replaced since the last start.
-        Set<Endpoint> addresses = new LinkedHashSet<>(config.bootstrapServers());
-        addresses.addAll(directory.identity().controllers().values());
-        QuorumView quorum = admittedBy(addresses);
+        QuorumView quorum = admittedBy(knownAddresses());
         int nodeId = directory.identity().nodeId();
         if (quorum.controllers().containsKey(nodeId)) {
             throw new JoinRefusedException("node.id=" + nodeId + " is in use by a controller of this cluster:"
@@ -161,12 +186,22 @@ public final class Discovery {
         join(quorum, quorum.controllers());
     }
 
+    /** The node that was given to --join may have been replaced since the last start. */
+    private Set<Endpoint> knownAddresses() {
+        Set<Endpoint> addresses = new LinkedHashSet<>(config.bootstrapServers());
+        addresses.addAll(directory.identity().controllers().values());
+        return addresses;
+    }
+
     private void join(QuorumView quorum, Map<Integer, Endpoint> controllers) throws IOException {
+        if (directory.identity().isMember()) {
+            rejoining.join(quorum);
+        }
         directory.store(directory
                 .identity()
                 .withDirectoryId(Uuid::randomUuid)
                 .inCluster(quorum.clusterId(), Map.of())
-                .withControllers(controllers));
+                .withControllers(controllers), quorum.rebuild());
     }
 
     /** Returns the quorum of a running cluster, after checking that this node can join it. */
@@ -185,7 +220,7 @@ public final class Discovery {
     private void requireUnusedId(QuorumView first, Collection<Endpoint> addresses) throws IOException {
         NodeIdentity self = directory.identity();
         for (QuorumView quorum = first; ; quorum = awaitQuorum(addresses)) {
-            long lastFetchMs = quorum.lastFetchMs(self.nodeId(), self.directoryId());
+            long lastFetchMs = quorum.lastFetchMs(self.nodeId(), directory.voterId());
             if (lastFetchMs < quorum.clockMs() - SILENCE_MS) {
                 return;
             }
@@ -200,16 +235,26 @@ public final class Discovery {
     private QuorumView awaitQuorum(Collection<Endpoint> addresses) throws IOException {
         while (true) {
             List<String> failures = new ArrayList<>();
-            for (Endpoint address : addresses) {
-                try {
-                    return QuorumView.fetch(address, toControllers, toBrokers);
-                } catch (IOException e) {
-                    refuseIfPermanent(address, e);
-                    failures.add(address.address() + ": " + FailureText.of(e));
-                }
+            QuorumView quorum = findQuorum(addresses, failures);
+            if (quorum != null) {
+                return quorum;
             }
-            waiting.pause("the cluster does not answer at " + String.join("; ", failures));
+            waiting.pause((rejoining.isRequired() ? rejoining.reason() + ": " : "the cluster does not answer at ")
+                    + String.join("; ", failures));
         }
+    }
+
+    private @Nullable QuorumView findQuorum(Collection<Endpoint> addresses, List<String> failures)
+            throws JoinRefusedException {
+        for (Endpoint address : addresses) {
+            try {
+                return QuorumView.fetch(address, toControllers, toBrokers);
+            } catch (IOException e) {
+                refuseIfPermanent(address, e);
+                failures.add(address.address() + ": " + FailureText.of(e));
+            }
+        }
+        return null;
     }
 
     private void refuseIfPermanent(Endpoint address, IOException failure) throws JoinRefusedException {

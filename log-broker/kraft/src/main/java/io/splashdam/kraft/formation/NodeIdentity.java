@@ -1,6 +1,7 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.config.Endpoint;
+import io.splashdam.kraft.storage.Fields;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ public record NodeIdentity(
     static NodeIdentity of(Fields fields) {
         String directoryId = fields.optional("directory.id");
         return new NodeIdentity(
-                Integer.parseInt(fields.required("node.id")),
+                fields.int32("node.id"),
                 directoryId == null ? null : Uuid.fromString(directoryId),
                 fields.optional("cluster.id"),
                 fields.nodes("founder.", Uuid::fromString),

@@ -1,5 +1,7 @@
 package io.splashdam.kraft.formation;
 
+import io.splashdam.kraft.storage.Fields;
+import io.splashdam.kraft.storage.Rebuild;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
@@ -12,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param identity contains only ids that are on the node's disk
  * @param clockMs the node's wall clock
  * @param uptimeMs the time since the node was started
+ * @param rebuild the last rebuild of the quorum that the node's metadata belongs to, or null
  */
-public record NodeStatus(NodeIdentity identity, long clockMs, long uptimeMs) {
+public record NodeStatus(NodeIdentity identity, long clockMs, long uptimeMs, @Nullable Rebuild rebuild) {
     /** Kafka numbers its own tags from 0. */
     private static final int TAG = 21_316;
 
@@ -24,8 +27,8 @@ public record NodeStatus(NodeIdentity identity, long clockMs, long uptimeMs) {
                 Fields fields = Fields.parse(ByteBuffer.wrap(field.data()));
                 return new NodeStatus(
                         NodeIdentity.of(fields),
-                        Long.parseLong(fields.required("clock.ms")),
-                        Long.parseLong(fields.required("uptime.ms")));
+                        fields.int64("clock.ms"),
+ fields.int64("uptime.ms"), Rebuild.of(fields));
             }
         }
         return null;
@@ -33,11 +36,7 @@ public record NodeStatus(NodeIdentity identity, long clockMs, long uptimeMs) {
 
     /** Returns the field for the response. */
     public RawTaggedField toField() {
-        return new RawTaggedField(
-                TAG,
-                identity.toFields()
-                        .with("clock.ms", clockMs)
-                        .with("uptime.ms", uptimeMs)
-                        .toBytes());
+        Fields fields = identity.toFields().with("clock.ms", clockMs).with("uptime.ms", uptimeMs);
+        return new RawTaggedField(TAG, (rebuild == null ? fields : rebuild.addTo(fields)).toBytes());
     }
 }

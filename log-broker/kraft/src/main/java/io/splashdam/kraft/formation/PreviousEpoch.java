@@ -3,6 +3,7 @@ package io.splashdam.kraft.formation;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.kraft.storage.Fields;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -10,6 +11,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Remembers the broker epoch for the next start. A broker that registers with its previous epoch claims that it has lost no
@@ -28,6 +31,7 @@ public final class PreviousEpoch {
     public static final long NONE = -1;
 
     static final String FILE = QuorumDirectory.ROOT + "/broker.properties";
+    private static final Logger log = LoggerFactory.getLogger(PreviousEpoch.class);
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final Disk disk;
@@ -85,12 +89,18 @@ public final class PreviousEpoch {
 
     /** Returns the epoch of the previous process if all its records still exist, and {@link #NONE} otherwise. */
     public synchronized long read() throws IOException {
-        Fields fields = Fields.parse(LogFiles.read(disk, FILE));
+        Fields fields = Fields.parseChecked(LogFiles.read(disk, FILE));
+        if (fields == null) {
+            if (disk.exists(FILE)) {
+                log.warn("{} is damaged. The broker registers as after a crash that may have lost records.", FILE);
+            }
+            return NONE;
+        }
         boolean hasLogs =
                 disk.exists(CheckpointFile.PATH) && !disk.list(LogFiles.LOGS).isEmpty();
         try {
-            return hasLogs && isComplete(fields) ? Long.parseLong(fields.required("broker.epoch")) : NONE;
-        } catch (IllegalArgumentException missingOrDamaged) {
+            return hasLogs && isComplete(fields) ? fields.int64("broker.epoch") : NONE;
+        } catch (IllegalArgumentException missingKey) {
             return NONE;
         }
     }
@@ -154,7 +164,7 @@ public final class PreviousEpoch {
                 .with("boot.id", bootId)
                 .with("copy.id", copyId);
         try {
-            LogFiles.replace(disk, FILE, ByteBuffer.wrap(fields.toBytes()));
+            LogFiles.replace(disk, FILE, ByteBuffer.wrap(fields.toCheckedBytes()));
             disk.forceDirectory(QuorumDirectory.ROOT);
             state = next;
         } catch (IOException e) {

@@ -1,22 +1,27 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.ControlPlaneFactory;
-import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.config.Endpoint;
-import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.broker.observe.EventLine;
+import io.splashdam.kraft.storage.Fields;
+import io.splashdam.kraft.storage.MetadataFiles;
+import io.splashdam.kraft.storage.Rebuild;
+import io.splashdam.kraft.storage.VoterState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.raft.FileQuorumStateStore;
 import org.apache.kafka.snapshot.FileRawSnapshotWriter;
 import org.apache.kafka.snapshot.Snapshots;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Manages the files that only a node of a cluster has. Nothing is created before the first {@link #store}.
@@ -24,9 +29,11 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   DIR/quorum/lock
  *              node.properties           {@link NodeIdentity}
+ *              node.properties.copy      replaces it if it is damaged
  *              broker.properties         {@link PreviousEpoch}
  *              recovered                 exists once the broker has a checkpoint of its logs
- *              __cluster_metadata-0/     Kafka's metadata log, its snapshots, and the last vote
+ *              __cluster_metadata-0/     {@link MetadataFiles}: Kafka's metadata log, its snapshots, and the last vote
+ *              replaced/                 the previous log, after damage or a rebuild of the quorum
  * </pre>
  *
  * <p>Owned by the thread that starts or stops the node. Any thread may read the identity or call {@link #markRecovered}.
@@ -37,31 +44,47 @@ public final class QuorumDirectory implements AutoCloseable {
     static final String IDENTITY = ROOT + "/node.properties";
     static final String RECOVERED = ROOT + "/recovered";
     private static final String BROKER_IDENTITY = "splashdam.properties";
-    static final String LOG = ROOT + "/__cluster_metadata-0";
+    private static final String COPY = IDENTITY + ".copy";
+    private static final Logger log = LoggerFactory.getLogger(QuorumDirectory.class);
 
     /** Kafka's log maps sparse index files into memory. On a full disk, any access to them can raise an InternalError. */
     private static final long MIN_FREE_BYTES = 1 << 20;
 
     private final Disk disk;
-    private final Path root;
+    private final MetadataFiles metadata;
     private volatile NodeIdentity identity;
     private @Nullable AutoCloseable lock;
 
     /** Creates the object without touching the disk. {@link #load} must be called next. */
     public QuorumDirectory(Disk disk, int nodeId) throws IOException {
-        Path path = disk.root();
-        if (path == null) {
+        if (disk.root() == null) {
             throw new DirectoryUnusableException("a node of a cluster cannot run in memory: give it a data directory");
         }
         this.disk = disk;
-        root = path;
+        metadata = new MetadataFiles(disk);
         identity = NodeIdentity.empty(nodeId);
     }
 
-    /** Reads the identity, if there is one. Fails if the directory is in use or belongs to another node. */
+    /** Locks the directory of a member, and reads its identity. Changes nothing. */
+    static QuorumDirectory ofStoppedNode(Disk disk) throws IOException {
+        var directory = new QuorumDirectory(disk, -1);
+        directory.lock = disk.lock(LOCK);
+        try {
+            directory.identity = directory.read();
+            if (!directory.identity.isMember()) {
+                throw directory.unusable("has not joined a cluster yet: choose another node");
+            }
+            return directory;
+        } catch (IOException e) {
+            directory.close();
+            throw e;
+        }
+    }
+
+    /** Reads the identity, if there is one, and recovers the metadata. Fails if the directory is in use or belongs to another node. */
     public void load() throws IOException {
         requireFreeSpace(disk);
-        if (disk.exists(IDENTITY)) {
+        if (disk.exists(IDENTITY) || disk.exists(COPY)) {
             lock = disk.lock(LOCK);
             NodeIdentity stored = read();
             if (stored.nodeId() != identity.nodeId()) {
@@ -69,15 +92,15 @@ public final class QuorumDirectory implements AutoCloseable {
                         + ": choose that node id, or another directory");
             }
             identity = stored;
+            restoreCopies();
         }
         if (!identity.isMember()) {
             requireNoOtherData();
-        } else if (!disk.exists(LOG) || (hasBrokerData() && !hasMetadata())) {
-            // With its old directory id, the node would vote as if it still had the log.
-            throw lost("the metadata in " + LOG);
         } else if (disk.exists(RECOVERED) && !disk.exists(CheckpointFile.PATH)) {
             // With its old directory id, the broker could be elected with empty logs, and the others would follow it.
             throw lost("the file " + CheckpointFile.PATH);
+        } else {
+            metadata.recover();
         }
     }
 
@@ -96,14 +119,6 @@ public final class QuorumDirectory implements AutoCloseable {
         return Fields.parse(LogFiles.read(disk, BROKER_IDENTITY)).optional("replicated") != null;
     }
 
-    /** Returns whether there is a segment, or a snapshot other than the one with the first voters. */
-    private boolean hasMetadata() throws IOException {
-        Path firstVoters = Snapshots.snapshotPath(log(), Snapshots.BOOTSTRAP_SNAPSHOT_ID);
-        return disk.list(LOG).stream()
-                .anyMatch(name -> name.endsWith(LogFiles.LOG)
-                        || (name.endsWith(Snapshots.SUFFIX) && !firstVoters.endsWith(name)));
-    }
-
     /** Records that the broker has recovered its logs, so that later starts notice if they are gone. */
     public void markRecovered() throws IOException {
         if (!disk.exists(RECOVERED)) {
@@ -119,14 +134,39 @@ public final class QuorumDirectory implements AutoCloseable {
     }
 
     private NodeIdentity read() throws IOException {
-        try {
-            return NodeIdentity.of(Fields.parse(LogFiles.read(disk, IDENTITY)));
-        } catch (IllegalArgumentException | ConfigException e) {
-            throw new CorruptLogException(IDENTITY, 0, String.valueOf(e.getMessage()));
+        for (String path : List.of(IDENTITY, COPY)) {
+            Fields fields = Fields.parseChecked(LogFiles.read(disk, path));
+            if (fields != null) {
+                return NodeIdentity.of(fields);
+            }
+        }
+        throw lost("the content of " + IDENTITY + " and of its copy");
+    }
+
+    private void restoreCopies() throws IOException {
+        if (!encode(identity).equals(LogFiles.read(disk, IDENTITY))) {
+            write(identity);
+            log.warn(EventLine.of("metadata.repaired")
+                    .with("file", IDENTITY)
+                    .with("reason", "it was damaged or missing, and its copy was sound")
+                    .toString());
+        } else if (!encode(identity).equals(LogFiles.read(disk, COPY))) {
+            LogFiles.writeAt(disk, COPY, 0, encode(identity), true);
         }
     }
 
-    /** A broker deletes all logs that the metadata of its cluster does not assign to it. */
+    /** The copy is not forced, because the next start writes it again if a crash has lost it. */
+    private void write(NodeIdentity next) throws IOException {
+        LogFiles.replace(disk, IDENTITY, encode(next));
+        disk.forceDirectory(ROOT);
+        LogFiles.writeAt(disk, COPY, 0, encode(next), false);
+    }
+
+    private static ByteBuffer encode(NodeIdentity content) {
+        return ByteBuffer.wrap(content.toFields().toCheckedBytes());
+    }
+
+    /** A broker removes all logs that the metadata of its cluster does not assign to it. */
     private void requireNoOtherData() throws IOException {
         if (hasReplicas(disk)) {
             throw lost(IDENTITY);
@@ -155,9 +195,15 @@ public final class QuorumDirectory implements AutoCloseable {
         return identity;
     }
 
-    /** Returns the directory of the metadata log. */
-    public Path log() {
-        return root.resolve(LOG);
+    /** Returns the files of the metadata log. */
+    public MetadataFiles metadata() {
+        return metadata;
+    }
+
+    /** Returns the id with which this node fetches metadata and votes, or null if it has none. */
+    public @Nullable Uuid voterId() {
+        VoterState state = metadata.state();
+        return state == null ? identity.directoryId() : state.voterId();
     }
 
     /** Replaces the addresses at which the next start looks for the quorum. Any thread may call it. */
@@ -166,7 +212,12 @@ public final class QuorumDirectory implements AutoCloseable {
     }
 
     /** Replaces the identity. The file is written last, so a crash leaves the node in its previous state. */
-    synchronized void store(NodeIdentity next) throws IOException {
+    void store(NodeIdentity next) throws IOException {
+        store(next, null);
+    }
+
+    /** Like {@link #store(NodeIdentity)}, for a node that joins a quorum which may have been rebuilt. */
+    synchronized void store(NodeIdentity next, @Nullable Rebuild rebuild) throws IOException {
         if (next.equals(identity)) {
             return;
         }
@@ -174,10 +225,9 @@ public final class QuorumDirectory implements AutoCloseable {
             create();
         }
         if (next.isMember() && !identity.isMember()) {
-            createLog(next);
+            createLog(next, rebuild);
         }
-        LogFiles.replace(disk, IDENTITY, ByteBuffer.wrap(next.toFields().toBytes()));
-        disk.forceDirectory(ROOT);
+        write(next);
         identity = next;
     }
 
@@ -190,20 +240,18 @@ public final class QuorumDirectory implements AutoCloseable {
         if (disk.exists(IDENTITY)) {
             throw unusable("is in use by another node: give each node a directory of its own");
         }
-        if (disk.exists(LOG + "/" + FileQuorumStateStore.DEFAULT_FILE_NAME)) {
+        if (disk.list(MetadataFiles.LOG).stream().anyMatch(name -> name.endsWith(LogFiles.LOG))) {
             throw lost(IDENTITY);
         }
     }
 
-    private void createLog(NodeIdentity member) throws IOException {
-        disk.deleteTree(LOG);
-        disk.createDirectories(LOG);
-        if (!member.founders().isEmpty()) {
-            FirstVoters.write(
-                    member, FileRawSnapshotWriter.create(log(), Snapshots.BOOTSTRAP_SNAPSHOT_ID), Time.SYSTEM);
-        }
-        disk.forceDirectory(LOG);
-        disk.forceDirectory(ROOT);
+    private void createLog(NodeIdentity member, @Nullable Rebuild rebuild) throws IOException {
+        metadata.create(VoterState.first(member.requiredDirectoryId(), VoterState.EMPTY, rebuild), directory -> {
+            if (!member.founders().isEmpty()) {
+                FirstVoters.write(
+                        member, FileRawSnapshotWriter.create(directory, Snapshots.BOOTSTRAP_SNAPSHOT_ID), Time.SYSTEM);
+            }
+        });
     }
 
     /** Deletes all files. Only for a broker that was refused at its first start, and has neither voted nor registered. */
@@ -212,9 +260,13 @@ public final class QuorumDirectory implements AutoCloseable {
     }
 
     @Override
-    public void close() throws Exception {
-        if (lock != null) {
-            lock.close();
+    public void close() throws IOException {
+        try {
+            if (lock != null) {
+                lock.close();
+            }
+        } catch (Exception e) {
+            throw new IOException("Could not release " + LOCK, e);
         }
     }
 }

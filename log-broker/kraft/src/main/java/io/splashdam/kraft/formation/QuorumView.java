@@ -2,6 +2,7 @@ package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.kraft.rpc.BlockingConnection;
+import io.splashdam.kraft.storage.Rebuild;
 import io.splashdam.server.login.ClientSecurity;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.admin.EndpointType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
@@ -29,13 +31,16 @@ import org.jspecify.annotations.Nullable;
  * @param controllers the addresses of the voters
  * @param features the finalized levels by the name of the feature
  * @param replicas the voters and observers of the metadata log. Each broker is one of them
+ * @param rebuild null if the quorum has never been rebuilt
  */
 record QuorumView(
         String clusterId,
         int leaderId,
+        int leaderEpoch,
         Map<Integer, Endpoint> controllers,
         Map<String, Short> features,
-        List<ReplicaState> replicas) {
+        List<ReplicaState> replicas,
+        @Nullable Rebuild rebuild) {
     /** The first version that describes controllers (KIP-919). */
     private static final int DESCRIBE_CLUSTER_VERSION = 1;
 
@@ -58,13 +63,13 @@ record QuorumView(
             requireSuccess(cluster.errorCode());
             DescribeQuorumResponseData quorum = describeQuorum(connection);
             Map<String, Short> features = new TreeMap<>();
-            connection
-                    .versions()
-                    .finalizedFeatures()
+            ApiVersionsResponseData versions = connection.versions();
+            NodeStatus leaderStatus = NodeStatus.of(versions);
+            versions.finalizedFeatures()
                     .forEach(feature -> features.put(feature.name(), feature.maxVersionLevel()));
             List<ReplicaState> replicas = new ArrayList<>(log(quorum).currentVoters());
             replicas.addAll(log(quorum).observers());
-            return new QuorumView(cluster.clusterId(), log(quorum).leaderId(), addresses(quorum), features, replicas);
+            return new QuorumView(cluster.clusterId(), log(quorum).leaderId(), log(quorum).leaderEpoch(), addresses(quorum), features, replicas, leaderStatus == null ? null : leaderStatus.rebuild());
         } catch (ConnectException | UnknownHostException e) {
             throw new IOException("its controller at " + leader.address() + " cannot be reached", e);
         }

@@ -11,6 +11,9 @@ import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.recovery.Recovery;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.kraft.metadata.SingleNodeRecords;
+import io.splashdam.kraft.storage.Fields;
+import io.splashdam.kraft.storage.MetadataFiles;
+import io.splashdam.kraft.storage.VoterState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -108,18 +111,16 @@ public final class SingleNodeConversion {
         // In a cluster, the offset is the epoch of the features. Clients ignore epochs below the highest that they have
         // seen.
         var end = new OffsetAndEpoch(single.image().featuresEpoch() + 1, 0);
-        String directory = staged(QuorumDirectory.LOG);
-        disk.createDirectories(directory);
-        FirstVoters.write(
-                founder,
-                records,
-                FileRawSnapshotWriter.create(Objects.requireNonNull(disk.root()).resolve(directory), end),
-                Time.SYSTEM);
-        disk.forceDirectory(directory);
+        MetadataFiles.write(
+                disk,
+                staged(MetadataFiles.LOG),
+                VoterState.first(founder.requiredDirectoryId(), end, null),
+                directory -> FirstVoters.write(
+                        founder, records, FileRawSnapshotWriter.create(directory, end), Time.SYSTEM));
     }
 
     private void write(String path, Fields fields) throws IOException {
-        LogFiles.replace(disk, staged(path), ByteBuffer.wrap(fields.toBytes()));
+        LogFiles.replace(disk, staged(path), ByteBuffer.wrap(fields.toCheckedBytes()));
     }
 
     private static String staged(String path) {

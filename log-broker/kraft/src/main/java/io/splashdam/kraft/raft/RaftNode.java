@@ -11,12 +11,14 @@ import io.splashdam.kraft.formation.NodeIdentity;
 import io.splashdam.kraft.formation.QuorumDirectory;
 import io.splashdam.kraft.rpc.NetworkClients;
 import io.splashdam.kraft.rpc.Ports;
+import io.splashdam.kraft.storage.MetadataFiles;
 import io.splashdam.server.login.ClientSecurity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -26,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -41,7 +44,6 @@ import org.apache.kafka.image.publisher.SnapshotEmitter;
 import org.apache.kafka.image.publisher.SnapshotGenerator;
 import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.apache.kafka.raft.Endpoints;
-import org.apache.kafka.raft.FileQuorumStateStore;
 import org.apache.kafka.raft.KafkaNetworkChannel;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.MetadataLogConfig;
@@ -69,6 +71,7 @@ public final class RaftNode {
     private static final long MIN_ROUND_NS = 5_000_000;
 
     private final NodeIdentity identity;
+    private final Uuid voterId;
     private final ListenerName listener;
     private final FaultHandler faults;
     private final Components components;
@@ -83,6 +86,7 @@ public final class RaftNode {
      * Recovers the metadata log.
      *
      * @param faults is called if the node cannot continue
+     * @param stop is called instead if the reason and the remedy are known
      * @param components receives all parts that must be closed
      */
     public RaftNode(
@@ -90,23 +94,25 @@ public final class RaftNode {
             QuorumDirectory directory,
             ClientSecurity security,
             FaultHandler faults,
+            Consumer<String> stop,
             Components components)
             throws IOException {
         this.faults = faults;
         this.components = components;
         identity = directory.identity();
+        voterId = Objects.requireNonNull(directory.voterId());
         listener = new ListenerName(
                 identity.controllers().values().iterator().next().name());
         knownVoters = new KnownVoters(directory, listener.value());
         var logSettings = new AbstractConfig(MetadataLogConfig.CONFIG_DEF, config.raftSettings(), false);
-        client = createClient(config, security, openLog(directory.log(), new MetadataLogConfig(logSettings)));
+        MetadataFiles files = directory.metadata();
+        RaftLog log = openLog(files.path(), new MetadataLogConfig(logSettings));
+        client = createClient(config, security, files.checked(log, stop));
         components.add(client);
         // The log of a static quorum (kraft.version=0) does not contain the voters. Only Apache Kafka has such quorums.
         Map<Integer, InetSocketAddress> staticVoters = config.controllerListener() == null ? addresses() : Map.of();
-        var votes = new FileQuorumStateStore(
-                directory.log().resolve(FileQuorumStateStore.DEFAULT_FILE_NAME).toFile());
         unknownLeaders = new UnknownLeaderGuard(client, listener, identity.nodeId());
-        client.initialize(staticVoters, unknownLeaders.guard(votes), components.add(new Metrics()), ignored -> {});
+        client.initialize(staticVoters, unknownLeaders.guard(files.votes(stop)), components.add(new Metrics()), ignored -> {});
         image.addListener(() -> knownVoters.update(voters()));
         registerLoader(logSettings);
     }
@@ -148,7 +154,7 @@ public final class RaftNode {
         ListenerConfig own = config.controllerListener();
         var created = new KafkaRaftClient<>(
                 OptionalInt.of(identity.nodeId()),
-                identity.requiredDirectoryId(),
+                voterId,
                 MetadataRecordSerde.INSTANCE,
                 channel,
                 log,
@@ -250,6 +256,11 @@ public final class RaftNode {
     /** Returns the ids of this node and its cluster. */
     public NodeIdentity identity() {
         return identity;
+    }
+
+    /** Returns the directory id with which this node votes. After damage, it differs from that of the broker's logs. */
+    public Uuid voterId() {
+        return voterId;
     }
 
     /** Returns Kafka's Raft client. */

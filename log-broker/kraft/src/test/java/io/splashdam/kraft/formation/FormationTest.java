@@ -75,8 +75,8 @@ class FormationTest {
 
     @Test
     void laterOfTwoNodesWithDifferentListsIsRefused() {
-        var earlier = new NodeStatus(empty(1, 1, 2, 3), 0, 5_000);
-        var later = new NodeStatus(empty(2, 1, 2), 0, 10);
+        var earlier = new NodeStatus(empty(1, 1, 2, 3), 0, 5_000, null);
+        var later = new NodeStatus(empty(2, 1, 2), 0, 10, null);
         assertThat(next(earlier, later)).isInstanceOf(Wait.class);
         assertThat(((Refuse) next(later, earlier)).reason()).contains("=1@h:1,2@h:2 differs", "1@h:1,2@h:2,3@h:3");
     }
@@ -89,13 +89,13 @@ class FormationTest {
 
     @Test
     void clockThatIsAnHourOffIsRefused() {
-        Step step = next(new NodeStatus(empty(1, 1, 2), HOUR_MS, 0), status(empty(2, 1, 2)));
+        Step step = next(new NodeStatus(empty(1, 1, 2), HOUR_MS, 0, null), status(empty(2, 1, 2)));
         assertThat(((Refuse) step).reason()).contains("60 minutes ahead of the clock of node 2");
     }
 
     @Test
     void waitingMemberOnlyYieldsToAMajorityOfAnotherCluster() {
-        var self = new NodeStatus(member(1, "a"), 0, 5_000);
+        var self = new NodeStatus(member(1, "a"), 0, 5_000, null);
         assertThat(next(self)).isInstanceOf(Store.class);
         assertThat(next(self, status(member(2, "b")))).isInstanceOf(Store.class);
         assertThat(next(status(member(2, "b")), self)).isInstanceOf(Refuse.class);
@@ -112,7 +112,7 @@ class FormationTest {
     }
 
     private static NodeStatus status(NodeIdentity identity) {
-        return new NodeStatus(identity, 0, 0);
+        return new NodeStatus(identity, 0, 0, null);
     }
 
     static NodeIdentity empty(int id, int... voters) {

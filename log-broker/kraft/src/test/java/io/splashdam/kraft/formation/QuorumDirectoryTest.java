@@ -7,6 +7,7 @@ import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.kraft.storage.MetadataFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,24 +51,45 @@ class QuorumDirectoryTest {
     @Test
     void snapshotOfAnInterruptedFoundingIsNotUsed() throws Exception {
         disk.delete("quorum/node.properties");
+        disk.delete("quorum/node.properties.copy");
         try (var directory = new QuorumDirectory(disk, 1)) {
             directory.load();
             directory.store(MEMBER.inCluster("b", Map.of()));
-            assertThat(directory.log()).isEmptyDirectory();
+            assertThat(disk.list(MetadataFiles.LOG)).containsExactly("voter-state");
         }
     }
 
     @Test
-    void voterThatHasLostOnlyItsLogIsRefused() throws IOException {
+    void voterThatHasLostOnlyItsLogIsDamaged() throws Exception {
         disk.deleteTree("quorum/__cluster_metadata-0");
+        try (var directory = new QuorumDirectory(disk, 1)) {
+            directory.load();
+            assertThat(directory.metadata().damage()).isNotNull();
+        }
+    }
+
+    @Test
+    void identityIsRestoredFromItsCopy() throws Exception {
+        Path file = root.resolve(QuorumDirectory.IDENTITY);
+        String sound = Files.readString(file);
+        Files.writeString(file, sound.replace("cluster.id=a", "cluster.id=c"));
+        assertThat(load(1)).isEqualTo(MEMBER);
+        disk.delete("quorum/node.properties.copy");
+        assertThat(load(1)).isEqualTo(MEMBER);
+        Files.delete(file);
+        assertThat(load(1)).isEqualTo(MEMBER);
+
+        Files.writeString(file, sound.substring(0, sound.indexOf("founder")));
+        disk.delete("quorum/node.properties.copy");
         assertThatThrownBy(() -> load(1)).hasMessageContaining("empty the whole directory");
     }
 
     @Test
-    void brokerWhoseMetadataSegmentsWereDeletedIsRefused() throws Exception {
-        runBroker();
-        disk.delete(SEGMENT);
-        assertThatThrownBy(() -> load(1)).hasMessageContaining("has lost the metadata");
+    void damagedEpochDoesNotCount() throws IOException {
+        registered().markCleanShutdown();
+        Path file = root.resolve(PreviousEpoch.FILE);
+        Files.writeString(file, Files.readString(file).replace("epoch=7", "epoch=6"));
+        assertThat(epochIn("boot 1").read()).isEqualTo(PreviousEpoch.NONE);
     }
 
     @Test
