@@ -11,6 +11,7 @@ import io.splashdam.broker.log.directory.DirectorySnapshot;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.quorum.LocalQuorum;
 import io.splashdam.broker.ring.Ring;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ final class SnapshotRequests {
     private static final Logger log = LoggerFactory.getLogger(SnapshotRequests.class);
     private static final RepeatLog errors = RepeatLog.of(SnapshotRequests.class);
     private static final long POLL_MS = 500;
-    private static final List<String> METADATA = List.of("splashdam.properties", "metadata/metadata.log");
+    private static final List<String> METADATA = List.of("splashdam.properties", LocalQuorum.FILES.get(0), LocalQuorum.FILES.get(1));
 
     private final SnapshotFolder folder;
     private final Disk disk;

@@ -1,54 +1,102 @@
 package io.splashdam.broker.quorum;
 
+import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.broker.observe.EventLine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Manages the metadata log of a single node. All entries are in one file. An entry is committed when it is forced to
- * disk.
+ * Manages the metadata log of a single node. All entries are in one file, which has a copy. An entry is committed when it
+ * is forced to both.
  *
  * <pre>
  *   entry = length (4) · CRC-32C of the rest (4) · count (4) · count × ( length (4) · command )
  * </pre>
  *
- * <p>An incomplete entry at the end of the file was never acknowledged and is removed. An invalid entry followed by a
- * valid one means that the file is corrupt. After a failed force, no more changes are accepted.
+ * <p>The copy is written after the file has been forced, so a crash can only tear one of them, and the other has all
+ * committed entries. The same holds for damage of one file. A start therefore restores either from the other, and fails
+ * if neither is whole. After a failed force, no more changes are accepted.
  *
  * <p>Owned by the controller's thread.
  */
 public final class LocalQuorum implements MetadataQuorum {
     static final String DIRECTORY = "metadata";
-    static final String FILE = DIRECTORY + "/metadata.log";
-    private static final String COMPACTED = DIRECTORY + "/metadata.log.tmp";
+
+    /** The file and its copy, in the order in which they are written. */
+    public static final List<String> FILES = List.of(DIRECTORY + "/metadata.log", DIRECTORY + "/metadata.copy");
+
+    private static final Logger log = LoggerFactory.getLogger(LocalQuorum.class);
     private static final int ENTRY_HEAD_BYTES = 8;
     private static final int MAX_ENTRY_BYTES = 64 << 20;
 
     private final Disk disk;
-    private DiskFile file;
+    private final List<DiskFile> files = new ArrayList<>();
     private long end;
     private boolean failed;
 
-    private LocalQuorum(Disk disk, DiskFile file) {
+    /** The bytes of a file, and those at its beginning that are valid entries. */
+    private record Content(ByteBuffer all, ByteBuffer valid) {
+        static Content of(ByteBuffer all) {
+            int position = 0;
+            for (int bytes = validEntryBytes(all, 0); bytes > 0; bytes = validEntryBytes(all, position)) {
+                position += bytes;
+            }
+            return new Content(all, all.slice(0, position));
+        }
+
+        boolean isWhole() {
+            return valid.limit() == all.limit();
+        }
+
+        boolean beginsWith(Content other) {
+            return valid.limit() >= other.valid.limit()
+                    && valid.slice(0, other.valid.limit()).equals(other.valid);
+        }
+
+        /** Returns whether this has all committed entries. Files that begin differently are of an interrupted compaction. */
+        boolean canRestore(Content other) {
+            if (!isWhole() || !beginsWith(other)) {
+                return isWhole() && !other.beginsWith(this);
+            }
+            // An entry directly after this file may be uncommitted, but not one after that.
+            return IntStream.range(all.limit() + 1, other.all.limit())
+                    .noneMatch(position -> validEntryBytes(other.all, position) > 0);
+        }
+    }
+
+    private LocalQuorum(Disk disk) {
         this.disk = disk;
-        this.file = file;
     }
 
     /** Opens the metadata log of a data directory, and creates it if necessary. */
     public static LocalQuorum open(Disk disk) throws IOException {
         disk.createDirectories(DIRECTORY);
-        boolean isNew = !disk.exists(FILE);
-        DiskFile file = disk.open(FILE);
-        if (isNew) {
-            file.force();
-            disk.forceDirectory(DIRECTORY);
-            disk.forceDirectory("");
+        boolean isNew = !disk.exists(FILES.get(0)) || !disk.exists(FILES.get(1));
+        var quorum = new LocalQuorum(disk);
+        try {
+            for (String path : FILES) {
+                quorum.files.add(disk.open(path));
+            }
+            if (isNew) {
+                disk.forceDirectory(DIRECTORY);
+                disk.forceDirectory("");
+            }
+            return quorum;
+        } catch (IOException e) {
+            quorum.close();
+            throw e;
         }
-        return new LocalQuorum(disk, file);
     }
 
     /** Deletes the metadata log of a node that has become part of a cluster. Does nothing if there is none. */
@@ -58,41 +106,50 @@ public final class LocalQuorum implements MetadataQuorum {
 
     @Override
     public void replay(Consumer<ByteBuffer> apply) throws IOException {
-        ByteBuffer all = readAll();
-        int position = 0;
-        int entryBytes = validEntryBytes(all, position);
-        while (entryBytes > 0) {
-            replayEntry(all.slice(position + ENTRY_HEAD_BYTES, entryBytes - ENTRY_HEAD_BYTES), apply);
-            position += entryBytes;
-            entryBytes = validEntryBytes(all, position);
+        List<Content> contents = List.of(read(files.get(0)), read(files.get(1)));
+        int source = contents.get(0).canRestore(contents.get(1)) ? 0 : 1;
+        Content sound = contents.get(source);
+        Content other = contents.get(1 - source);
+        end = sound.all().limit();
+        // The first entry is committed before the first checkpoint is written.
+        if (!sound.canRestore(other) || (end == 0 && disk.exists(CheckpointFile.PATH))) {
+            throw new DirectoryUnusableException(FILES.get(0) + " is damaged or missing at position "
+                    + contents.get(0).valid().limit() + ", and its copy at position " + contents.get(1).valid().limit()
+                    + ": restore a backup, or start with another data directory and copy the topics with splashdam restore-log");
         }
-        requireNoValidEntryAfter(all, position);
-        if (position < all.limit()) {
-            file.truncate(position);
+        if (end > 0) {
+            // A killed process may have left its last entry in the page cache only.
+            files.get(source).force();
+        }
+        if (!other.all().equals(sound.all())) {
+            restore(1 - source, sound, sound.beginsWith(other) ? other.valid().limit() : 0);
+        } else if (end > 0) {
+            files.get(1 - source).force();
+        }
+        ByteBuffer all = sound.all();
+        for (int position = 0; position < end; position += ENTRY_HEAD_BYTES + all.getInt(position)) {
+            replayEntry(all.slice(position + ENTRY_HEAD_BYTES, all.getInt(position)), apply);
+        }
+    }
+
+    private static Content read(DiskFile file) throws IOException {
+        ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(file.size()));
+        file.readFully(0, all);
+        return Content.of(all.flip());
+    }
+
+    private void restore(int index, Content sound, int position) throws IOException {
+        log.warn(EventLine.of("metadata.repaired")
+                .with("file", FILES.get(index))
+                .with("reason", "a crash or damage has changed it from position " + position + " on, and its copy was sound")
+                .toString());
+        DiskFile file = files.get(index);
+        file.truncate(position);
+        file.force();
+        if (position < sound.all().limit()) {
+            file.write(position, sound.all().slice(position, sound.all().limit() - position));
             file.force();
         }
-        end = position;
-    }
-
-    /**
-     * Throws if a valid entry follows the invalid one at {@code invalidAt}. An incomplete write can only leave an
-     * invalid entry at the end of the file.
-     */
-    private static void requireNoValidEntryAfter(ByteBuffer all, int invalidAt) throws IOException {
-        for (int later = invalidAt + 1; later + ENTRY_HEAD_BYTES + 4 < all.limit(); later++) {
-            if (validEntryBytes(all, later) > 0) {
-                throw new IOException(FILE + " is corrupt at position " + invalidAt + ": a valid entry follows at "
-                        + later + ". Restore the file from a backup, or start with another data directory.");
-            }
-        }
-    }
-
-    private ByteBuffer readAll() throws IOException {
-        ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(file.size()));
-        while (all.hasRemaining() && file.read(all.position(), all) > 0) {
-            // Repeats until the end of the file.
-        }
-        return all.flip();
     }
 
     /** Returns the size of the entry at {@code position}, or 0 if there is no valid entry. */
@@ -120,32 +177,38 @@ public final class LocalQuorum implements MetadataQuorum {
     @Override
     public void append(List<ByteBuffer> commands) throws IOException {
         if (failed) {
-            throw new IOException("The metadata log " + FILE
+            throw new IOException("The metadata log " + FILES.get(0)
                     + " accepts no more changes after an earlier disk error. Free or replace the disk, then restart.");
         }
         ByteBuffer entry = encode(commands);
-        int bytes = entry.remaining();
-        try {
-            file.write(end, new ByteBuffer[] {entry}, 1);
-        } catch (IOException e) {
-            truncateAfterFailure(e);
-            throw e;
+        for (int i = 0; i < files.size(); i++) {
+            try {
+                files.get(i).write(end, entry.duplicate());
+            } catch (IOException e) {
+                truncateAfterFailure(i, e);
+                throw e;
+            }
+            force(files.get(i));
         }
-        force();
-        end += bytes;
+        end += entry.remaining();
     }
 
-    /** Removes an incomplete entry after a failed write. */
-    private void truncateAfterFailure(IOException cause) {
+    /** Removes an entry after a failed write. It must not return after a crash if the first file has it completely. */
+    private void truncateAfterFailure(int failedIndex, IOException cause) {
         try {
-            file.truncate(end);
+            for (int i = failedIndex; i >= 0; i--) {
+                files.get(i).truncate(end);
+                if (failedIndex > 0) {
+                    files.get(i).force();
+                }
+            }
         } catch (IOException e) {
             failed = true;
             cause.addSuppressed(e);
         }
     }
 
-    private void force() throws IOException {
+    private void force(DiskFile file) throws IOException {
         try {
             file.force();
         } catch (IOException e) {
@@ -161,7 +224,7 @@ public final class LocalQuorum implements MetadataQuorum {
         }
         if (length > MAX_ENTRY_BYTES) {
             // The next start would take it for an incomplete write, and remove it.
-            throw new IOException("An entry of " + length + " bytes is too large for " + FILE + ".");
+            throw new IOException("An entry of " + length + " bytes is too large for " + FILES.get(0) + ".");
         }
         ByteBuffer entry = ByteBuffer.allocate(ENTRY_HEAD_BYTES + length);
         entry.putInt(length).putInt(0).putInt(commands.size());
@@ -181,37 +244,27 @@ public final class LocalQuorum implements MetadataQuorum {
 
     @Override
     public void compact(List<ByteBuffer> snapshot) throws IOException {
-        if (disk.exists(COMPACTED)) {
-            disk.delete(COMPACTED);
-        }
         ByteBuffer entry = encode(snapshot);
-        int bytes = entry.remaining();
-        DiskFile compacted = written(entry);
-        DiskFile old = file;
-        file = compacted;
-        end = bytes;
+        List<DiskFile> unused = new ArrayList<>();
         try {
+            for (String path : FILES) {
+                disk.delete(path + LogFiles.TEMPORARY);
+                DiskFile compacted = disk.open(path + LogFiles.TEMPORARY);
+                unused.add(compacted);
+                compacted.write(0, entry.duplicate());
+                compacted.force();
+            }
+            for (int i = 0; i < FILES.size(); i++) {
+                disk.rename(FILES.get(i) + LogFiles.TEMPORARY, FILES.get(i));
+                // Until the directory is forced, it is unknown which files a restart would find.
+                failed = true;
+                unused.set(i, files.set(i, unused.get(i)));
+            }
             disk.forceDirectory(DIRECTORY);
-        } catch (IOException e) {
-            // It is unknown which of the two files a restart would find.
-            failed = true;
-            throw e;
+            end = entry.remaining();
+            failed = false;
         } finally {
-            old.close();
-        }
-    }
-
-    /** Replaces the log file by a new one that contains only this entry. If this fails, the old file stays in use. */
-    private DiskFile written(ByteBuffer entry) throws IOException {
-        DiskFile compacted = disk.open(COMPACTED);
-        try {
-            compacted.write(0, new ByteBuffer[] {entry}, 1);
-            compacted.force();
-            disk.rename(COMPACTED, FILE);
-            return compacted;
-        } catch (IOException e) {
-            compacted.close();
-            throw e;
+            closeAll(unused);
         }
     }
 
@@ -222,6 +275,12 @@ public final class LocalQuorum implements MetadataQuorum {
 
     @Override
     public void close() throws IOException {
-        file.close();
+        closeAll(files);
+    }
+
+    private static void closeAll(List<DiskFile> open) throws IOException {
+        for (DiskFile file : open) {
+            file.close();
+        }
     }
 }

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.disk.MemoryDisk;
+import io.splashdam.broker.log.journal.CheckpointFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +56,10 @@ class LocalQuorumTest {
         return directory.resolve("metadata").resolve("metadata.log");
     }
 
+    private Path copy() {
+        return file().resolveSibling("metadata.copy");
+    }
+
     @Test
     void replayReturnsTheCommandsInOrder() throws IOException {
         write("a", "b");
@@ -65,7 +73,8 @@ class LocalQuorumTest {
         byte[] whole = Files.readAllBytes(file());
         int firstEntry = 8 + 4 + 4 + 3;
         for (int length = firstEntry; length < whole.length; length++) {
-            Files.write(file(), java.util.Arrays.copyOf(whole, length));
+            Files.write(file(), Arrays.copyOf(whole, length));
+            Files.write(copy(), Arrays.copyOf(whole, firstEntry));
             assertThat(replayed()).as("cut at %d", length).containsExactly("one");
             write("three");
             assertThat(replayed()).containsExactly("one", "three");
@@ -78,10 +87,66 @@ class LocalQuorumTest {
         byte[] bytes = Files.readAllBytes(file());
         bytes[18] ^= 1;
         Files.write(file(), bytes);
+        Files.delete(copy());
         assertThatThrownBy(this::replayed)
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("metadata/metadata.log")
                 .hasMessageContaining("position 0");
+    }
+
+    @Test
+    void anyDamageOfOneFileIsRepairedFromTheOther() throws IOException {
+        var disk = new MemoryDisk();
+        try (LocalQuorum quorum = LocalQuorum.open(disk)) {
+            replayed(quorum);
+            quorum.append(commands("one"));
+            quorum.append(commands("two"));
+        }
+        for (String path : LocalQuorum.FILES) {
+            byte[] sound = LogFiles.read(disk, path).array();
+            for (int at = 0; at < sound.length; at++) {
+                byte[] flipped = sound.clone();
+                flipped[at] ^= (byte) (1 << at % 8);
+                for (byte[] damaged : List.of(flipped, Arrays.copyOf(sound, at))) {
+                    LogFiles.replace(disk, path, ByteBuffer.wrap(damaged));
+                    try (LocalQuorum quorum = LocalQuorum.open(disk)) {
+                        assertThat(replayed(quorum)).containsExactly("one", "two");
+                    }
+                    assertThat(LogFiles.read(disk, path).array()).isEqualTo(sound);
+                }
+            }
+        }
+    }
+
+    @Test
+    void damageOfTheLastEntryInBothFilesIsNotTakenForATornWrite() throws IOException {
+        write("one", "two");
+        byte[] bytes = Files.readAllBytes(file());
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(file(), bytes);
+        Files.write(copy(), bytes);
+        assertThatThrownBy(this::replayed).hasMessageContaining("restore a backup");
+        assertThat(file()).hasBinaryContent(bytes);
+    }
+
+    @Test
+    void directoryWithLogsButWithoutMetadataIsRefused() throws IOException {
+        Files.createFile(directory.resolve(CheckpointFile.PATH));
+        assertThatThrownBy(this::replayed).hasMessageContaining("restore a backup");
+    }
+
+    @Test
+    void compactionOfOnlyOneFileLosesNothing() throws IOException {
+        write("a", "b");
+        byte[] before = Files.readAllBytes(copy());
+        try (LocalQuorum quorum = LocalQuorum.open(new FileDisk(directory))) {
+            replayed(quorum);
+            quorum.compact(commands("ab"));
+        }
+        Files.write(copy(), before);
+        write("c");
+        Files.delete(file());
+        assertThat(replayed()).containsExactly("ab", "c");
     }
 
     @Test
