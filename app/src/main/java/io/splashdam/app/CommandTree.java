@@ -1,6 +1,5 @@
 package io.splashdam.app;
 
-import io.splashdam.app.repair.RepairCommand;
 import io.splashdam.app.acls.AclsCommand;
 import io.splashdam.app.apply.ApplyCommand;
 import io.splashdam.app.backup.BackupCommand;
@@ -21,7 +20,9 @@ import io.splashdam.app.quotas.QuotasCommand;
 import io.splashdam.app.reassign.ReassignCommand;
 import io.splashdam.app.records.ConsumeCommand;
 import io.splashdam.app.records.ProduceCommand;
+import io.splashdam.app.records.RestoreLogCommand;
 import io.splashdam.app.records.StoresCommand;
+import io.splashdam.app.repair.RepairCommand;
 import io.splashdam.app.reset.ResetCommand;
 import io.splashdam.app.run.RunCommand;
 import io.splashdam.app.secure.SecureCommand;
@@ -102,6 +103,7 @@ final class CommandTree {
         commands.put("users", UsersCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);
+        commands.put("restore-log", RestoreLogCommand::new);
         commands.put("apply", ApplyCommand::new);
         commands.put("doctor", DoctorCommand::new);
         commands.put("perf", PerfCommand::of);

@@ -33,6 +33,8 @@ class CommandLineTest {
                 "apply",
                 "backup",
                 "restore",
+                "restore-log",
+                "rebuild-quorum",
                 "reset",
                 "dump-log"
             })
@@ -120,6 +122,8 @@ class CommandLineTest {
                 "reassign --throttle 0",
                 "elect-leaders --election-type unclean",
                 "elect-leaders --partition 0",
+                "rebuild-quorum --execute",
+                "restore-log t-0",
                 "verify-replicas --since soon",
                 "state-changes --offline",
                 "state-changes --topic [",

@@ -19,31 +19,45 @@ import io.splashdam.broker.config.AuthenticationConfig;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.controller.Controller;
+import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.controller.NewUsers;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
+import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.local.ClusterClient;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.TransactionalProducers;
 import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.recovery.RecoveryReport;
+import io.splashdam.broker.log.repair.LogRewrite;
 import io.splashdam.broker.metrics.CleanerMetrics;
+import io.splashdam.broker.metrics.LimitMetrics;
+import io.splashdam.broker.partition.NewProducers;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.DisruptorRing;
 import io.splashdam.broker.ring.InlineRing;
 import io.splashdam.broker.ring.Ring;
 import io.splashdam.broker.ring.RingLimits;
+import io.splashdam.broker.supervision.Progress.Trait;
+import io.splashdam.broker.supervision.Supervised;
+import io.splashdam.broker.supervision.SupervisedExecutor;
+import io.splashdam.broker.supervision.Supervisor;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Deque;
 import java.util.ServiceLoader;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Implements the steps that start a {@link Broker}, whose constructor calls them in the order of their declaration. A
@@ -188,7 +202,7 @@ final class BrokerStartup {
         ClusterImage image = loaded.image();
         RecoveryReport report;
         try {
-            report = directory.recover(Replicas.expectedLogs(image, config.current()), loaded.isObsolete());
+            report = directory.recover(Replicas.expectedLogs(image, config.current()), loaded.isObsolete(), loaded.reasons());
         } catch (CorruptLogException e) {
             String remedy = "restore a backup, or see what would be lost with `splashdam repair --data " + disk + "`";
             throw image.isCluster() ? e : e.withRemedy(remedy);
@@ -288,8 +302,19 @@ final class BrokerStartup {
         LongSupplier producerExpirationMs = () -> config.current().storage().producerIdExpirationMs();
         new Maintenance(partitions, storage.ring(), storage.directory().writeOutage(), expiryClock, producerExpirationMs)
                 .every(initial.storage().retentionCheckIntervalMs(), timer);
+        long intervalMs = initial.storage().retentionCheckIntervalMs();
+        timer.scheduleWithFixedDelay(() -> expireSetAside(storage.directory()), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
         mode.serveBackups(storage, timer);
         return timer;
+    }
+
+    private void expireSetAside(LogDirectory directory) {
+        try {
+            directory.removal().expire(initial.storage().setAsideRetentionMs());
+        } catch (IOException e) {
+            LoggerFactory.getLogger(LogRemoval.class)
+                    .warn("Logs in {} cannot be deleted: {}", LogRemoval.SET_ASIDE, FailureText.of(e));
+        }
     }
 
     void compareClocks(

@@ -1,8 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.replication.Reachability;
-import io.splashdam.broker.supervision.Supervisor;
-import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.history.HistoryFiles;
@@ -11,6 +8,9 @@ import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.LeadershipListener;
 import io.splashdam.broker.quorum.LocalQuorum;
+import io.splashdam.broker.replication.Reachability;
+import io.splashdam.broker.supervision.Supervised;
+import io.splashdam.broker.supervision.Supervisor;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Deque;
@@ -65,12 +65,12 @@ final class ClusterNode implements NodeMode {
         if (peers instanceof Supervised threads) {
             supervisor.add(threads);
         }
-        // The image is newer than every log here, so a log that it does not assign has been deleted or moved.
+        // The image is newer than every log here, so a log that it does not assign is no longer used.
         ClusterImage registered = controlPlane.register(opened.lastRun().doubt() != null);
         if (controlPlane.claimsAllRecords()) {
             opened.lastRun().expectUnforcedBatches();
         }
-        return new Loaded(registered, controlPlane.controller(published), topicId -> true, peers);
+        return new Loaded(registered, controlPlane.controller(published), topicId -> true, controlPlane.recordedRemovals(), peers);
     }
 
     @Override

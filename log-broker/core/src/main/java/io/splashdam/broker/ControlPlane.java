@@ -1,12 +1,13 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.supervision.Supervisor;
-import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.MetadataListener;
+import io.splashdam.broker.log.LogRemoval;
+import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.replication.IsrChannel;
+import io.splashdam.broker.supervision.Supervisor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,11 @@ public interface ControlPlane extends IsrChannel, AsideChannel, AutoCloseable {
 
     /** Returns whether the registration says that the broker has lost no records, so that it remains eligible (KIP-966). */
     boolean claimsAllRecords();
+
+    /** Returns the deletions and moves that this node's metadata log still contains. Called after the registration. */
+    default LogRemoval.Reasons recordedRemovals() {
+        return (topicId, partition) -> null;
+    }
 
     /**
      * Returns the operations that change the metadata.

@@ -3,6 +3,7 @@ package io.splashdam.broker;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.LeadershipListener;
@@ -67,12 +68,14 @@ interface NodeMode {
     /**
      * The metadata at the start.
      *
-     * @param isObsolete whether logs of a topic that the image does not assign to this node may be deleted
+     * @param isObsolete whether logs of a topic that the image does not assign to this node may be removed
+     * @param reasons why they were removed from the metadata
      * @param peers null on a single node
      */
     record Loaded(
             ClusterImage image,
             Controller controller,
             Predicate<UUID> isObsolete,
+            LogRemoval.Reasons reasons,
             @Nullable Peers peers) {}
 }

@@ -10,6 +10,7 @@ import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.controller.MetadataListener;
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.LogDirectory;
@@ -200,7 +201,7 @@ final class Replicas implements MetadataListener {
 
     private void delete(Partition partition, Exception cause) {
         try {
-            directory.delete(partition.log());
+            directory.delete(partition.log(), LogRemoval.Reason.CREATION_FAILED);
         } catch (IOException e) {
             // The directory stays on disk. The next start reports it.
             cause.addSuppressed(e);
@@ -233,7 +234,7 @@ final class Replicas implements MetadataListener {
         for (Partition each : replicas) {
             Progress.advance();
             partitions.remove(each);
-            directory.delete(each.log());
+            directory.delete(each.log(), image.topic(each.topicId()) == null ? LogRemoval.Reason.TOPIC_DELETED : LogRemoval.Reason.REPLICA_MOVED);
         }
     }
 

@@ -5,6 +5,7 @@ import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.controller.LocalController;
 import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.partition.LeadershipListener;
 import io.splashdam.broker.quorum.LocalQuorum;
@@ -44,7 +45,7 @@ final class SingleNode implements NodeMode {
         controller =
                 new LocalController(metadataThread, quorum, directory.clusterId(), directory.nodeId(), this::topicId);
         ClusterImage image = controller.load();
-        return new Loaded(image, controller, image::isDeleted, null);
+        return new Loaded(image, controller, image::isDeleted, (topicId, partition) -> LogRemoval.Reason.TOPIC_DELETED, null);
     }
 
     /** Returns a random topic id: a UUID of version 4, which never equals one of the ids that Kafka reserves. */

@@ -1,10 +1,5 @@
 package io.splashdam.kraft;
 
-import io.splashdam.broker.supervision.Supervisor;
-import java.util.List;
-import io.splashdam.broker.log.TopicIdPartition;
-import org.apache.kafka.common.DirectoryId;
-import org.apache.kafka.common.requests.AssignReplicasToDirsRequest;
 import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -13,7 +8,10 @@ import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.MetadataListener;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.log.LogRemoval;
+import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.replication.IsrChange;
+import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.kraft.concurrent.Components;
 import io.splashdam.kraft.formation.PreviousEpoch;
 import io.splashdam.kraft.lifecycle.BrokerLifecycle;
@@ -27,17 +25,21 @@ import io.splashdam.kraft.metadata.ReplicaDurability;
 import io.splashdam.kraft.raft.RaftNode;
 import io.splashdam.kraft.rpc.ControllerChannel;
 import io.splashdam.kraft.rpc.Forwarding;
+import io.splashdam.kraft.storage.RecordedRemovals;
 import io.splashdam.server.forward.ForwardingController;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AllocateProducerIdsRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AllocateProducerIdsRequest;
+import org.apache.kafka.common.requests.AssignReplicasToDirsRequest;
 import org.apache.kafka.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -162,6 +164,12 @@ final class KraftControlPlane implements ControlPlane {
     @Override
     public boolean claimsAllRecords() {
         return cleanEpoch != PreviousEpoch.NONE;
+    }
+
+    @Override
+    public LogRemoval.Reasons recordedRemovals() {
+        return new RecordedRemovals(
+                node.directory().metadata().path(), node.raft().image().get().offset());
     }
 
     @Override

@@ -34,13 +34,19 @@ class QuorumRepairIT {
     void damagedVoterCopiesTheMetadataAndVotesWithANewId() throws Exception {
         try (var cluster = new LocalCluster(root, 3, CRASHING).startAll()) {
             createTopic(cluster, "t", 3);
+            createTopic(cluster, "deleted", 3);
             var before = voterIds(cluster);
             cluster.stop(1);
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+                admin.deleteTopics(List.of("deleted")).all().get();
+            }
             damage(cluster, 1, "min.insync");
             cluster.start(1);
             assertThat(cluster.broker(1).image().topic("t")).isNotNull();
             assertThat(voterIds(cluster)).hasSize(3).isNotEqualTo(before);
             assertThat(cluster.directory(1).resolve(MetadataFiles.REPLACED)).isNotEmptyDirectory();
+            assertThat(cluster.directory(1).resolve("logs/deleted-0")).doesNotExist();
+            assertThat(cluster.directory(1).resolve("set-aside")).doesNotExist();
         }
     }
 
@@ -63,6 +69,7 @@ class QuorumRepairIT {
             ClusterImage image = cluster.start(1, Map.of()).image();
             assertThat(image.topic("kept").assignment().get(0).leaderEpoch()).isGreaterThan(Rebuild.GAP);
             assertThat(image.topic("forgotten")).isNull();
+            assertThat(cluster.directory(1).resolve("set-aside")).isDirectoryRecursivelyContaining("glob:**/forgotten-0/partition.metadata");
             assertThatThrownBy(() -> rebuild(cluster, 1, true)).hasMessageContaining("in use");
         }
     }

@@ -288,6 +288,10 @@ final class BrokerSettings {
             NO_LIMIT,
             "The minimum time between the starts of two passes of the scrubber. The first pass begins at most ten"
                     + " minutes after the start."));
+    static final Setting SET_ASIDE_RETENTION_MS = add(Setting.int64(
+"log.set.aside.retention.ms", MS, "604800000", -1, NO_LIMIT,
+"The time for which a log that the metadata does not know is kept in the directory set-aside."
+ + " -1 keeps it for ever."));
 
     // ---- compaction
 

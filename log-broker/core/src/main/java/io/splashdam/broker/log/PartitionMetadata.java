@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.UUID;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,25 +59,18 @@ public final class PartitionMetadata {
         }
     }
 
-    /**
-     * Creates the directory and the file if they do not exist. If the directory belongs to a deleted topic of the same
-     * name, it is deleted first.
-     */
-    public static void requireOwned(Disk disk, String directory, TopicIdPartition id, Predicate<UUID> isDeleted)
-            throws IOException {
+    /** Creates the directory and the file if they do not exist. Fails if the directory belongs to another topic. */
+    public static void requireOwned(Disk disk, String directory, TopicIdPartition id) throws IOException {
         UUID owner = read(disk, directory);
         if (id.topicId().equals(owner)) {
             return;
         }
         if (owner != null) {
-            if (!isDeleted.test(owner)) {
-                throw new CorruptLogException(
-                        directory + '/' + FILE,
-                        0,
-                        "expected topic id " + encode(id.topicId()) + " of " + id.topic()
-                                + ", but the directory belongs to " + encode(owner));
-            }
-            disk.deleteTree(renameDeleted(disk, directory, owner));
+            throw new CorruptLogException(
+                    directory + '/' + FILE,
+                    0,
+                    "expected topic id " + encode(id.topicId()) + " of " + id.topic() + ", but the directory belongs to "
+                            + encode(owner) + ": move it out of the data directory, and put back the right one if it exists");
         }
         disk.createDirectories(directory);
         write(disk, directory, id.topicId());

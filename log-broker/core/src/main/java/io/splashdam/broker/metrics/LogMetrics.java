@@ -53,6 +53,8 @@ public record LogMetrics(
                 .add(globalPartitions());
         page.gauge("kafka_controller_kafkacontroller_offlinepartitionscount", "Partitions without a leader.")
                 .add(image.get().isCluster() ? leaderless() : counts.offline);
+        page.gauge("splashdam_log_set_aside_logs", "Logs in the directory set-aside, which the metadata does not know.")
+                .add(directory.removal().setAsideCount());
         page.bound("log open files", directory.openFileCount(), directory.maxOpenFiles());
         page.counter(
                         "splashdam_log_forced_closes_total",

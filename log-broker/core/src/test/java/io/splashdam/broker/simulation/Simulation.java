@@ -1,12 +1,12 @@
 package io.splashdam.broker.simulation;
 
-import io.splashdam.broker.log.disk.DirectoryUnusableException;
-import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.CleanablePart;
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.cleaner.CleanerConfig;
@@ -14,6 +14,7 @@ import io.splashdam.broker.log.cleaner.LogCleaning;
 import io.splashdam.broker.log.directory.FaultyLog;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.partition.IsolationLevel;
@@ -537,7 +538,7 @@ final class Simulation {
         }
         partition.close();
         try {
-            directory().delete(partition.log());
+            directory().delete(partition.log(), LogRemoval.Reason.TOPIC_DELETED);
         } catch (IOException e) {
             directory().fail(e);
         }

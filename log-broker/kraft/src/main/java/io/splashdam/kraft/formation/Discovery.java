@@ -82,7 +82,7 @@ public final class Discovery {
         do {
             Map<Integer, NodeStatus> peers = askVoters();
             take(Formation.next(status(), peers, Uuid::randomUuid));
-            if (rejoining.isRequired() || peers.values().stream().anyMatch(this::hasReplacedQuorum)) {
+            if (rejoining.isRequired() || peers.values().stream().anyMatch(this::hasReplacedQuorum) || isRebuiltAgain()) {
                 rejoinAsVoter();
             }
         } while (!directory.identity().isMember());
@@ -92,6 +92,15 @@ public final class Discovery {
         return directory.identity().isMember()
                 && directory.identity().requiredClusterId().equals(peer.identity().clusterId())
                 && rejoining.isRequiredBy(peer.rebuild());
+    }
+
+    /** A node from which the quorum was rebuilt may be its only voter, so its Raft client would not meet a second rebuild. */
+    private boolean isRebuiltAgain() throws JoinRefusedException {
+        if (directory.metadata().rebuild() == null || !config.joinsAsVoter()) {
+            return false;
+        }
+        QuorumView quorum = findQuorum(config.bootstrapServers(), new ArrayList<>());
+        return quorum != null && rejoining.isRequiredBy(quorum.rebuild());
     }
 
     /** The log stays as it is until another controller leads, because the quorum may have to be rebuilt from it. */

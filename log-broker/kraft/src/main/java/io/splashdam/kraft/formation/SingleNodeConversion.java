@@ -83,7 +83,7 @@ public final class SingleNodeConversion {
             if (Recovery.isNamedLikeALog(name)) {
                 throw new DirectoryUnusableException(
                         "data=" + disk + " contains " + LogFiles.LOGS + "/" + name
-                                + ", which belongs to no topic and which a cluster would delete: move it away, and start again");
+                                + ", which belongs to no topic and which a cluster would remove: move it away, and start again");
             }
         }
     }

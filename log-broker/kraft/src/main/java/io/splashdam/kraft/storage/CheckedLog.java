@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -92,11 +91,11 @@ final class CheckedLog implements RaftLog {
     @Override
     public LogFetchInfo read(long offset, Isolation isolation, int maxBytes) {
         long limit = (isolation == Isolation.COMMITTED ? highWatermark() : endOffset()).offset();
+        if (offset < startOffset() || offset >= limit) {
+            return log.read(offset, isolation, maxBytes);
+        }
         try {
             LogFetchInfo found = log.read(offset, isolation, Math.min(maxBytes, MAX_READ_BYTES));
-            if (offset >= limit) {
-                return found;
-            }
             ByteBuffer bytes = ByteBuffer.allocate(found.records.sizeInBytes());
             if (found.records instanceof FileRecords file) {
                 file.readInto(bytes, 0);
@@ -107,7 +106,7 @@ final class CheckedLog implements RaftLog {
                 return new LogFetchInfo(
                         MemoryRecords.readableRecords(bytes.limit(soundBytes)), found.startOffsetMetadata);
             }
-        } catch (IOException | CorruptRecordException e) {
+        } catch (IOException | RuntimeException e) {
             throw damaged("offset " + offset + " cannot be read (" + e.getMessage() + ")");
         }
         throw damaged("the batch with offset " + offset + " is invalid");

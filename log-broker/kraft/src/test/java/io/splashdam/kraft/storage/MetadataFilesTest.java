@@ -8,6 +8,7 @@ import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.kraft.concurrent.Components;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ class MetadataFilesTest {
     void damagedLogIsLeftAsItIs() throws IOException {
         components.close();
         byte[] damaged = flipped(Files.readAllBytes(file(SEGMENT)), 8 * 200);
-        Files.write(file(SEGMENT), damaged);
+        overwrite(file(SEGMENT), damaged);
         files.recover();
         assertThat(files.damage()).contains(SEGMENT + " at position");
         assertThat(files.end()).isEqualTo(END);
@@ -100,7 +101,7 @@ class MetadataFilesTest {
         append(6);
         components.close();
         byte[] bytes = Files.readAllBytes(file(SEGMENT));
-        Files.write(file(SEGMENT), flipped(bytes, 8 * bytes.length - 1));
+        overwrite(file(SEGMENT), flipped(bytes, 8 * bytes.length - 1));
         open();
         assertThat(file(SEGMENT)).hasSize(forcedBytes);
     }
@@ -131,7 +132,7 @@ class MetadataFilesTest {
         byte[] sound = Files.readAllBytes(file(VoterStateFile.NAME));
         for (int at = 0; at < 200; at++) {
             for (int copy = 0; copy < 2; copy++) {
-                Files.write(file(VoterStateFile.NAME), flipped(sound, 8 * (copy * Disk.BLOCK_BYTES + at) + at % 8));
+                overwrite(file(VoterStateFile.NAME), flipped(sound, 8 * (copy * Disk.BLOCK_BYTES + at) + at % 8));
                 assertThat(checked().state().election()).isEqualTo(VOTE);
             }
         }
@@ -180,12 +181,12 @@ class MetadataFilesTest {
     void damageIsNotServedToOtherNodes() throws Throwable {
         byte[] sound = Files.readAllBytes(file(SEGMENT));
         for (int bit = 0; bit < 8 * sound.length; bit += bit / 8 % 71 < 17 ? 1 : 7) {
-            Files.write(file(SEGMENT), flipped(sound, bit));
+            overwrite(file(SEGMENT), flipped(sound, bit));
             stops.clear();
             assertThatThrownBy(this::readAll).as("bit %d", bit).hasMessageContaining("start the node again");
             assertThat(stops).hasSize(1);
         }
-        Files.write(file(SEGMENT), sound);
+        overwrite(file(SEGMENT), sound);
         readAll();
 
         var id = new OffsetAndEpoch(3, 1);
@@ -224,15 +225,23 @@ class MetadataFilesTest {
         byte[] sound = Files.readAllBytes(file(name));
         for (int at = 0; at < sound.length; at++) {
             for (int bit = at; bit < at + bitsPerByte; bit++) {
-                Files.write(file(name), flipped(sound, 8 * at + bit % 8));
+                overwrite(file(name), flipped(sound, 8 * at + bit % 8));
                 check.call();
             }
-            Files.write(file(name), Arrays.copyOf(sound, at));
+            overwrite(file(name), Arrays.copyOf(sound, at));
             check.call();
         }
         Files.delete(file(name));
         check.call();
-        Files.write(file(name), sound);
+        overwrite(file(name), sound);
+    }
+
+    /** Does not empty the file first, because ext4 would then force it. */
+    private static void overwrite(Path path, byte[] bytes) throws IOException {
+        try (var file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.write(bytes);
+            file.setLength(bytes.length);
+        }
     }
 
     private static byte[] flipped(byte[] bytes, int bit) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.CommandRun;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,10 +25,7 @@ class MetadataDamageIT extends ClusterFixture {
         cluster.node(3).stop();
         createWithRecord("latest", 1, 2);
         cluster.killAll();
-        Path segment = cluster.node(1).data().resolve(SEGMENT);
-        byte[] bytes = Files.readAllBytes(segment);
-        bytes[new String(bytes, ISO_8859_1).indexOf("latest")] ^= 1;
-        Files.write(segment, bytes);
+        damage(1, "latest");
 
         int logged = cluster.node(3).log().length();
         cluster.node(1).launch();
@@ -94,6 +92,28 @@ class MetadataDamageIT extends ClusterFixture {
         cluster.start();
         cluster.awaitQuorum();
         assertHasRecord("everywhere");
+    }
+
+    @Test
+    void topicThatARebuiltQuorumLacksIsSetAsideAndRestored() throws Exception {
+        cluster.add(1, Product.SPLASHDAM, NodeProcess.Roles.BOTH).start();
+        createWithRecord("latest", 1);
+        cluster.killAll();
+        damage(1, "latest");
+        assertThat(rebuild(1, "--execute").out()).containsPattern("set aside .* latest-0");
+        cluster.start();
+
+        cluster.create(new NewTopic("latest", 1, (short) 1));
+        Path time = cluster.node(1).data().resolve("set-aside").toFile().listFiles()[0].toPath();
+        assertThat(output("restore-log --topic latest " + time.resolve("latest-0"))).contains("restored 1 record");
+        assertHasRecord("latest");
+    }
+
+    private void damage(int node, String text) throws IOException {
+        Path segment = cluster.node(node).data().resolve(SEGMENT);
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[new String(bytes, ISO_8859_1).indexOf(text)] ^= 1;
+        Files.write(segment, bytes);
     }
 
     private CommandRun rebuild(int node, String... options) {

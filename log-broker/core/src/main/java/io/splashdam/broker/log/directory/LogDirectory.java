@@ -1,10 +1,9 @@
 package io.splashdam.broker.log.directory;
 
-import java.util.List;
-import io.splashdam.broker.log.recovery.LastRun;
 import io.splashdam.broker.log.LeaderEpochs;
 import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.LogServices;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.PartitionMetadata;
@@ -26,6 +25,7 @@ import io.splashdam.broker.log.journal.Headroom;
 import io.splashdam.broker.log.journal.Journal;
 import io.splashdam.broker.log.journal.JournalFiles;
 import io.splashdam.broker.log.journal.WriteOutage;
+import io.splashdam.broker.log.recovery.LastRun;
 import io.splashdam.broker.log.recovery.Recovery;
 import io.splashdam.broker.log.recovery.RecoveryReport;
 import io.splashdam.broker.log.segment.LogEnd;
@@ -36,6 +36,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -53,6 +54,7 @@ import org.slf4j.LoggerFactory;
  *   DIR/splashdam.properties
  *   DIR/lock
  *   DIR/checkpoint
+ *   DIR/set-aside/TIME/topic-partition/
  *   DIR/journal/00.journal …
  *   DIR/logs/topic-partition/00000000000000000000.{log,index,timeindex,digests,snapshot}
  *                            segment-list
@@ -83,6 +85,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Checkpointer checkpointer;
     private final LogServices services;
     private final LogCleaner cleaner;
+    private final LogRemoval removal;
     private @Nullable LastRun lastRun;
     private boolean isRecovered;
     private boolean isClosed;
@@ -109,6 +112,7 @@ public final class LogDirectory implements AutoCloseable {
         this.checkpointer =
                 new Checkpointer(files, journal, config, logs::values, durabilitySteps, cleanerCheckpoint, writeOutage);
         this.services = new LogServices(files, clock, random, checkpointer, config.isReplicated());
+        this.removal = new LogRemoval(disk, clock);
         this.cleaner = new LogCleaner(services, checkpointer, cleanerCheckpoint);
     }
 
@@ -194,10 +198,17 @@ public final class LogDirectory implements AutoCloseable {
      */
     public RecoveryReport recover(Map<TopicIdPartition, LogConfig> expected, Predicate<UUID> isDeleted)
             throws IOException {
+        return recover(expected, isDeleted, (topicId, partition) -> LogRemoval.Reason.TOPIC_DELETED);
+    }
+
+    /** Like {@link #recover(Map, Predicate)}, but sets obsolete logs aside unless there is a reason to delete them. */
+    public RecoveryReport recover(
+            Map<TopicIdPartition, LogConfig> expected, Predicate<UUID> isObsolete, LogRemoval.Reasons reasons)
+            throws IOException {
         if (isRecovered) {
             throw new IllegalStateException("Expected one recovery of " + disk + ", but it has been recovered");
         }
-        Recovery recovery = new Recovery(services, durabilitySteps, lastRun(), clock.millis(), isDeleted);
+        Recovery recovery = new Recovery(services, durabilitySteps, lastRun(), clock.millis(), new Recovery.Unassigned(isObsolete, reasons, removal));
         RecoveryReport report = recovery.run(expected);
         String doubt = lastRun().doubt();
         lastRun = null;
@@ -219,6 +230,13 @@ public final class LogDirectory implements AutoCloseable {
                     "The directory {} belongs to no known topic. It is ignored; delete it if you don't need its data.",
                     LogFiles.LOGS + '/' + stray);
         }
+        removal.expire(-1);
+        if (removal.setAsideCount() > 0) {
+            log.warn(
+                    "Logs that the metadata does not know are kept in {} until log.set.aside.retention.ms has passed: {}.",
+                    LogRemoval.SET_ASIDE,
+                    removal.setAsideCount());
+        }
         return report;
     }
 
@@ -230,7 +248,8 @@ public final class LogDirectory implements AutoCloseable {
             throw new IllegalStateException("Expected " + id + " to be new, but there is a log of it");
         }
         cleanerCheckpoint.remove(id);
-        PartitionMetadata.requireOwned(disk, services.directoryOf(id), id, deleted -> true);
+        removal.makeRoom(services.directoryOf(id), id.topicId());
+        PartitionMetadata.requireOwned(disk, services.directoryOf(id), id);
         Segment first =
                 Segment.empty(services.files(), services.directoryOf(id), 0, clock.millis(), services.jitterMs(config));
         PartitionLog created = new PartitionLog(
@@ -250,7 +269,7 @@ public final class LogDirectory implements AutoCloseable {
      * Deletes a log and its files. The deletion must be in the metadata before, because the journal may still contain
      * batches of the log.
      */
-    public synchronized void delete(PartitionLog deleted) throws IOException {
+    public synchronized void delete(PartitionLog deleted, LogRemoval.Reason reason) throws IOException {
         String[] away = new String[1];
         checkpointer.delete(deleted, () -> {
             logs.remove(CheckpointEntry.Key.of(deleted.id()), deleted);
@@ -260,7 +279,7 @@ public final class LogDirectory implements AutoCloseable {
         });
         cleanerCheckpoint.remove(deleted.id());
         // Deleted outside the checkpointer's lock, because deleting large files can take long.
-        disk.deleteTree(away[0]);
+        removal.delete(away[0], deleted.directory(), reason);
     }
 
     /**
@@ -328,6 +347,11 @@ public final class LogDirectory implements AutoCloseable {
     /** Returns the checkpointer. */
     public Checkpointer checkpointer() {
         return checkpointer;
+    }
+
+    /** Returns the component that keeps the logs which were set aside. */
+    public LogRemoval removal() {
+        return removal;
     }
 
     /** Returns the log cleaner. */

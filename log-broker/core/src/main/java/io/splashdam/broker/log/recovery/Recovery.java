@@ -1,10 +1,7 @@
 package io.splashdam.broker.log.recovery;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.Objects;
-import java.nio.ByteBuffer;
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.LogServices;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.PartitionMetadata;
@@ -20,10 +17,14 @@ import io.splashdam.broker.log.journal.JournalEntry;
 import io.splashdam.broker.log.journal.JournalFiles;
 import io.splashdam.broker.log.journal.JournalScan;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ public final class Recovery {
     private final DurabilitySteps durabilitySteps;
     private final LastRun lastRun;
     private final long nowMs;
-    private final Predicate<UUID> isDeleted;
+    private final Unassigned unassigned;
     private final CheckpointFile checkpoint;
     private final Map<CheckpointEntry.Key, LogRecovery> recoveries = new LinkedHashMap<>();
     private final List<PartitionLog> logs = new ArrayList<>();
@@ -49,18 +50,35 @@ public final class Recovery {
     private int entries;
     private final List<CheckpointEntry> finished = new ArrayList<>();
 
+    /**
+     * Decides what becomes of logs that the metadata does not assign to this node.
+     *
+     * @param isObsolete whether those of a topic id are removed. Other logs are left where they are
+     * @param reasons a log that is removed without a reason is only set aside
+     */
+    public record Unassigned(Predicate<UUID> isObsolete, LogRemoval.Reasons reasons, LogRemoval removal) {
+        /** Returns whether the log was removed. */
+        boolean remove(String directory, @Nullable UUID owner) throws IOException {
+            if (owner == null || !isObsolete.test(owner)) {
+                return false;
+            }
+            removal.remove(directory, owner, reasons);
+            return true;
+        }
+    }
+
     /** Prepares {@link #run}. */
     public Recovery(
             LogServices services,
             DurabilitySteps durabilitySteps,
             LastRun lastRun,
             long nowMs,
-            Predicate<UUID> isDeleted) {
+            Unassigned unassigned) {
         this.services = services;
         this.disk = services.disk();
         this.durabilitySteps = durabilitySteps;
         this.nowMs = nowMs;
-        this.isDeleted = isDeleted;
+        this.unassigned = unassigned;
         this.lastRun = lastRun;
         this.checkpoint = lastRun.checkpoint;
         this.sequence = checkpoint.covered();
@@ -100,8 +118,10 @@ public final class Recovery {
             // A log is only in the checkpoint while it has the directory, so another topic id there is damage.
             if (lastRun.checkpointOf(key) != null) {
                 disk.delete(directory + '/' + PartitionMetadata.FILE);
+            } else {
+                unassigned.remove(directory, owner);
             }
-            PartitionMetadata.requireOwned(disk, directory, id, isDeleted);
+            PartitionMetadata.requireOwned(disk, directory, id);
         }
         recoveries.put(key, new LogRecovery(id, config, services, durabilitySteps, lastRun, nowMs));
     }
@@ -189,7 +209,7 @@ public final class Recovery {
         if (recoveries.containsKey(part.key())) {
             return false;
         }
-        if (isDeleted.test(part.topicId())) {
+        if (unassigned.isObsolete().test(part.topicId())) {
             return true;
         }
         throw new CorruptLogException(
@@ -210,11 +230,9 @@ public final class Recovery {
             String directory = LogFiles.LOGS + '/' + name;
             UUID owner = PartitionMetadata.read(disk, directory);
             if (name.endsWith(PartitionMetadata.DELETED)) {
-                disk.deleteTree(directory);
+                unassigned.removal().delete(directory, directory, LogRemoval.Reason.DELETION_RESUMED);
                 strays.remove(name);
-            } else if (owner != null && isDeleted.test(owner) && isNamedLikeALog(name)) {
-                // Renamed first, because a new log would take over the segments that a crash leaves without an owner.
-                disk.deleteTree(PartitionMetadata.renameDeleted(disk, directory, owner));
+            } else if (isNamedLikeALog(name) && unassigned.remove(directory, owner)) {
                 strays.remove(name);
             }
         }
@@ -223,7 +241,7 @@ public final class Recovery {
 
     /** Returns false for a copy that an operator has made, such as {@code orders-0.bak}, which is never deleted. */
     public static boolean isNamedLikeALog(String name) {
-        return name.matches(".+-\\d+");
+        return name.matches(".+-\\d{1,9}");
     }
 
     /** Returns the logs that {@link #run} has recovered. */
