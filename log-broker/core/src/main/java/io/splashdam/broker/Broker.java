@@ -1,9 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.limit.Budgets;
-import io.splashdam.broker.controller.MetadataMemory;
-import io.splashdam.broker.controller.LimitedSecurityChanges;
-import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -16,11 +12,14 @@ import io.splashdam.broker.console.Site;
 import io.splashdam.broker.controller.BrokerConfigChanges;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.GroupConfigChanges;
+import io.splashdam.broker.controller.LimitedSecurityChanges;
+import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.routing.TransactionVerifier;
 import io.splashdam.broker.coordinator.transaction.MarkerWriter;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
+import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.local.ClusterClient;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.log.directory.LogDirectory;
@@ -30,6 +29,7 @@ import io.splashdam.broker.log.recovery.RecoveryReport;
 import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.supervision.Supervisor;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -174,7 +174,10 @@ public final class Broker implements AutoCloseable {
         Deque<AutoCloseable> toClose = new ArrayDeque<>();
         try {
             return new Broker(new BrokerStartup(config, disk, threads, clock, random, controlPlane, toClose));
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException e) {
+            toClose.forEach(Broker::closeQuietly);
+            throw DirectoryUnusableException.withRemedy(disk, e);
+        } catch (RuntimeException e) {
             toClose.forEach(Broker::closeQuietly);
             throw e;
         } catch (OutOfMemoryError e) {

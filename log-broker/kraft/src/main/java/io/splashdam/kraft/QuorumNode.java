@@ -16,6 +16,7 @@ import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.kraft.concurrent.Components;
@@ -94,6 +95,8 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
             return new QuorumNode(config, disk, clock, cancelled);
         } catch (QuorumRebuiltException e) {
             return new QuorumNode(config, disk, clock, cancelled);
+        } catch (IOException e) {
+            throw DirectoryUnusableException.withRemedy(disk, e);
         }
     }
 
@@ -212,7 +215,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         var loaded =
                 raft.image().when(image -> image.features().metadataVersion().isPresent());
         String reason = "there is no metadata yet; it requires a majority of "
-                + Formation.text(raft.identity().controllers());
+                + Formation.text(raft.identity().controllers()) + " (if most are lost, run splashdam rebuild-quorum)";
         while (!waiting.until(
                 loaded.thenApply(image -> true).completeOnTimeout(false, RECHECK_MS, TimeUnit.MILLISECONDS), reason)) {
             discovery.recheck();

@@ -235,7 +235,7 @@ sealed interface MetadataCommand
 
     private static IllegalStateException unreadable(byte kind, byte version) {
         return new IllegalStateException("Expected a metadata command that this version knows, but found kind " + kind
-                + " version " + version + ". The data directory was written by a newer version of Splashdam.");
+                + " version " + version + ". The data directory was written by a newer version of Splashdam: use that version.");
     }
 
     private static UUID uuid(ByteBuffer in) {

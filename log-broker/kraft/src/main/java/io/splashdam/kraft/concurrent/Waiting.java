@@ -64,7 +64,7 @@ public final class Waiting {
         } catch (TimeoutException e) {
             report(reason);
         } catch (ExecutionException e) {
-            throw new IOException("the start failed while " + reason + ": " + e.getMessage(), e);
+            throw new IOException("the start failed while " + reason + ": " + e.getMessage() + "; check the log of the active controller, and start again", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the start was interrupted");

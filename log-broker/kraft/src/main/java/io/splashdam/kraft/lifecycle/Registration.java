@@ -86,9 +86,19 @@ public final class Registration {
                 waiting.pause("no active controller has answered the registration");
             } else {
                 throw new JoinRefusedException("the controller has rejected node.id=" + request.brokerId() + " with "
-                        + error + ": see the log of the active controller");
+                        + error + ": " + remedy(error));
             }
         }
+    }
+
+    private static String remedy(Errors error) {
+        return switch (error) {
+            case CLUSTER_AUTHORIZATION_FAILED -> "add this node's principal to super.users of the controllers";
+            case INCONSISTENT_CLUSTER_ID -> "choose another directory, or the addresses of the directory's cluster";
+            case UNSUPPORTED_VERSION -> "use a version of Splashdam that supports the features of the cluster";
+            case INVALID_REGISTRATION -> "if this directory is a copy of another node's, start with an empty one";
+            default -> "remove the cause that the active controller has logged, and start again";
+        };
     }
 
     private static CompletableFuture<BrokerRegistrationResponseData> attempt(

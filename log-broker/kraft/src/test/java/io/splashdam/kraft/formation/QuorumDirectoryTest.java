@@ -3,6 +3,7 @@ package io.splashdam.kraft.formation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.FileDisk;
@@ -82,6 +83,13 @@ class QuorumDirectoryTest {
         Files.writeString(file, sound.substring(0, sound.indexOf("founder")));
         disk.delete("quorum/node.properties.copy");
         assertThatThrownBy(() -> load(1)).hasMessageContaining("empty the whole directory");
+    }
+
+    @Test
+    void errorOfTheOperatingSystemGetsARemedy() throws IOException {
+        Path other = Files.createDirectory(root.resolve("other"));
+        Files.createFile(other.resolve("metadata"));
+        assertThatThrownBy(() -> Splashdam.open(other, Map.of())).hasMessageContaining("check the path");
     }
 
     @Test

@@ -122,7 +122,7 @@ public final class SocketListener implements Supervised, AutoCloseable {
             throws IOException {
         InetSocketAddress at = host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
         if (at.isUnresolved()) {
-            throw new IOException("cannot listen on " + host + ":" + port + ": the host name is not known");
+            throw new IOException("cannot listen on " + host + ":" + port + ": the host name is not known; correct it, or use an IP address");
         }
         return new SocketListener(at, settings, limits, handler, hasEpoll);
     }

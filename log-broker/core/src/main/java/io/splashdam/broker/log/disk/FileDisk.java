@@ -88,7 +88,7 @@ public final class FileDisk implements Disk {
         String[] names = at(directory).toFile().list();
         if (names == null) {
             if (Files.isDirectory(at(directory))) {
-                throw new IOException("Expected to list " + at(directory) + ", but it cannot be read");
+                throw new IOException("Expected to list " + at(directory) + ", but it cannot be read: check its permissions and the disk");
             }
             return List.of();
         }
