@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,8 +69,12 @@ public final class LocalQuorum implements MetadataQuorum {
                 return isWhole() && !other.beginsWith(this);
             }
             // An entry directly after this file may be uncommitted, but not one after that.
-            return IntStream.range(all.limit() + 1, other.all.limit())
-                    .noneMatch(position -> validEntryBytes(other.all, position) > 0);
+            for (int position = all.limit() + 1; position < other.all.limit(); position++) {
+                if (validEntryBytes(other.all, position) > 0) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 

@@ -39,8 +39,7 @@ public final class RecordedRemovals implements LogRemoval.Reasons {
             try {
                 new StoredRecords(directory, this::add).readSegments(committedOffset);
             } catch (NoSuchFileException deletedMeanwhile) {
-                isRead = false;
-                return of(topicId, partition);
+                // Logs are set aside if their records were not read.
             }
         }
         var id = new Uuid(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits());
