@@ -7,6 +7,7 @@ import io.splashdam.broker.config.TopicNames;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.WrittenBatches;
@@ -186,7 +187,7 @@ class LogDirectoryTest {
         String name = "n".repeat(TopicNames.MAX_LENGTH);
         try (LogDirectory directory = recovered(new FileDisk(root), FSYNC)) {
             for (int partition = 0; partition < 2; partition++) {
-                directory.delete(directory.create(new TopicIdPartition(new UUID(3, 4), name, partition), FSYNC));
+                directory.delete(directory.create(new TopicIdPartition(new UUID(3, 4), name, partition), FSYNC), LogRemoval.Reason.TOPIC_DELETED);
             }
             assertThat(root.resolve("logs")).isDirectoryNotContaining("glob:**/n*");
         }
