@@ -1,16 +1,5 @@
 package io.splashdam.broker;
 
-import java.util.concurrent.TimeUnit;
-import io.splashdam.broker.limit.Budgets;
-import io.splashdam.broker.partition.NewProducers;
-import io.splashdam.broker.controller.MetadataMemory;
-import io.splashdam.broker.metrics.LimitMetrics;
-import io.splashdam.broker.log.disk.CorruptLogException;
-import io.splashdam.broker.log.repair.LogRewrite;
-import io.splashdam.broker.supervision.SupervisedExecutor;
-import io.splashdam.broker.supervision.Supervisor;
-import io.splashdam.broker.supervision.Supervised;
-import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -23,13 +12,11 @@ import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.controller.NewUsers;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
-import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.local.ClusterClient;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.TransactionalProducers;
 import io.splashdam.broker.log.LogDirectoryConfig;
-import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
@@ -57,7 +44,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Implements the steps that start a {@link Broker}, whose constructor calls them in the order of their declaration. A
@@ -303,18 +289,10 @@ final class BrokerStartup {
         new Maintenance(partitions, storage.ring(), storage.directory().writeOutage(), expiryClock, producerExpirationMs)
                 .every(initial.storage().retentionCheckIntervalMs(), timer);
         long intervalMs = initial.storage().retentionCheckIntervalMs();
-        timer.scheduleWithFixedDelay(() -> expireSetAside(storage.directory()), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+        Runnable expire = () -> storage.directory().removal().expire(initial.storage().setAsideRetentionMs(), expiryClock.earliestMs());
+        var unused = timer.scheduleWithFixedDelay(expire, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
         mode.serveBackups(storage, timer);
         return timer;
-    }
-
-    private void expireSetAside(LogDirectory directory) {
-        try {
-            directory.removal().expire(initial.storage().setAsideRetentionMs());
-        } catch (IOException e) {
-            LoggerFactory.getLogger(LogRemoval.class)
-                    .warn("Logs in {} cannot be deleted: {}", LogRemoval.SET_ASIDE, FailureText.of(e));
-        }
     }
 
     void compareClocks(

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log;
 
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.observe.EventLine;
@@ -129,12 +130,21 @@ public final class LogRemoval {
     }
 
     /** Deletes the logs that were set aside more than {@code retentionMs} ago, or none if that is negative. */
-    public synchronized void expire(long retentionMs) throws IOException {
+    public synchronized void expire(long retentionMs, long nowMs) {
+        try {
+            setAsideCount = deleteExpired(retentionMs, nowMs);
+        } catch (IOException e) {
+            log.warn("Logs in {} cannot be deleted: {}", SET_ASIDE, FailureText.of(e));
+        }
+    }
+
+    /** Returns the number of logs that remain. */
+    private int deleteExpired(long retentionMs, long nowMs) throws IOException {
         int kept = 0;
         for (String time : disk.list(SET_ASIDE)) {
             String parent = SET_ASIDE + '/' + time;
             List<String> names = disk.list(parent);
-            if (retentionMs < 0 || ageMs(time) <= retentionMs) {
+            if (retentionMs < 0 || ageMs(time, nowMs) <= retentionMs) {
                 kept += names.size();
                 continue;
             }
@@ -143,13 +153,13 @@ public final class LogRemoval {
             }
             disk.deleteTree(parent);
         }
-        setAsideCount = kept;
+        return kept;
     }
 
     /** A directory that an operator has renamed does not age. */
-    private long ageMs(String time) {
+    private long ageMs(String time, long nowMs) {
         try {
-            return clock.millis() - timeFormat().parse(time, Instant::from).toEpochMilli();
+            return nowMs - timeFormat().parse(time, Instant::from).toEpochMilli();
         } catch (DateTimeParseException e) {
             return -1;
         }

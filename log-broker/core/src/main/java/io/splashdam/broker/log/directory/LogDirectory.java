@@ -230,7 +230,7 @@ public final class LogDirectory implements AutoCloseable {
                     "The directory {} belongs to no known topic. It is ignored; delete it if you don't need its data.",
                     LogFiles.LOGS + '/' + stray);
         }
-        removal.expire(-1);
+        removal.expire(-1, clock.millis());
         if (removal.setAsideCount() > 0) {
             log.warn(
                     "Logs that the metadata does not know are kept in {} until log.set.aside.retention.ms has passed: {}.",

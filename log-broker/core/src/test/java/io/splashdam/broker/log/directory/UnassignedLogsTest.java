@@ -62,9 +62,9 @@ class UnassignedLogsTest {
         now = now.plusSeconds(60);
         try (LogDirectory directory = open()) {
             directory.recover(successor, id -> true);
-            directory.removal().expire(60_000);
+            directory.removal().expire(60_000, now.toEpochMilli());
             assertThat(directory.removal().setAsideCount()).isEqualTo(2);
-            directory.removal().expire(59_999);
+            directory.removal().expire(59_999, now.toEpochMilli());
             assertThat(directory.removal().setAsideCount()).isZero();
         }
         assertThat(path.resolve("set-aside")).isEmptyDirectory();
