@@ -134,6 +134,8 @@ final class Scrubber implements MetricSource {
         check = null;
         if (e instanceof FileSystemException || e instanceof ClosedChannelException) {
             log.warn("Could not check {}: {}", failed.segment(), FailureText.of(e));
+        } else if (e instanceof CorruptLogException found && !failed.segment().hasFile(found.file())) {
+            log.debug("{} was replaced during its check", found.file());
         } else if (isPartOf(current, failed)) {
             String reason = e instanceof CorruptLogException
                     ? String.valueOf(e.getMessage())

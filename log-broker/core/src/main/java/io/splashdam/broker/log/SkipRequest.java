@@ -21,10 +21,11 @@ public record SkipRequest(Map<String, Range> logs) {
     /**
      * Holds the part of a log that is written again.
      *
+     * @param startOffset the log start offset, which is lower for a while if it is within a batch
      * @param offset where the damage begins
      * @param endOffset the log end offset, which must not decrease if the last batch is lost
      */
-    public record Range(long offset, long endOffset) {}
+    public record Range(long startOffset, long offset, long endOffset) {}
 
     /** Reads the file. Returns null if there is none. */
     public static @Nullable SkipRequest read(Disk disk) throws IOException {
@@ -35,14 +36,14 @@ public record SkipRequest(Map<String, Range> logs) {
         CheckedText.readDerived(disk, FILE)
                 .lines()
                 .map(line -> line.split(" ", -1))
-                .forEach(words -> logs.put(words[0], new Range(Long.parseLong(words[1]), Long.parseLong(words[2]))));
+                .forEach(words -> logs.put(words[0], new Range(Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]))));
         return new SkipRequest(logs);
     }
 
     /** Writes the file. Returns when it is on the disk. */
     public void write(Disk disk) throws IOException {
         StringBuilder lines = new StringBuilder();
-        logs.forEach((name, range) -> lines.append(name + ' ' + range.offset() + ' ' + range.endOffset() + '\n'));
+        logs.forEach((name, range) -> lines.append(name + ' ' + range.startOffset() + ' ' + range.offset() + ' ' + range.endOffset() + '\n'));
         LogFiles.replace(disk, FILE, CheckedText.encode(lines.toString()));
         disk.forceDirectory("");
     }

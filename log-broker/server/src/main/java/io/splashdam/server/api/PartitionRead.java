@@ -1,6 +1,7 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.EpochEnd;
@@ -127,8 +128,11 @@ final class PartitionRead {
         if (from.isClosed()) {
             return from.errorWhenClosed();
         }
-        // Damage has been logged once, and clients repeat their requests.
-        if (!(e instanceof CorruptLogException)) {
+        if (e.getClass() == IOException.class && !from.log().isFailed()) {
+            // A sector that cannot be read has no exception of its own.
+            from.log().damage().report(offset, "the log cannot be read: " + FailureText.of(e));
+        } else if (!(e instanceof CorruptLogException)) {
+            // Damage has already been logged, and only once, because clients repeat their requests.
             log.error("Cannot read {} at offset {}", from, offset, e);
         }
         return ErrorCode.KAFKA_STORAGE_ERROR;

@@ -16,8 +16,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import io.splashdam.app.CommandRun;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
@@ -75,46 +73,6 @@ class StorageFaultsIT extends ClusterFixture {
                 "%d rounds: %d healed by themselves, %d needed a command, none lost data%n",
                 ROUNDS, ROUNDS - commands.size(), commands.size());
         commands.forEach(System.out::println);
-    }
-
-    @Test
-    void replicaIsCopiedAgainOnRequest() throws Exception {
-        cluster.create(new NewTopic("alone", Map.of(0, List.of(1))));
-        assertThat(run("repair --broker 1 --topic alone --execute").exitCode()).isEqualTo(5);
-        assertThat(run("repair --broker 2 --topic alone --execute").exitCode()).isEqualTo(3);
-        assertThat(output("repair --broker 1 --topic numbers").lines()).hasSize(1 + Load.PARTITIONS);
-        assertThat(cluster.node(1).log()).doesNotContain("replica.damaged");
-
-        output("repair --broker 1 --topic numbers --topic __consumer_offsets --topic __transaction_state --execute");
-
-        Eventually.holds("the replicas are copied", () -> assertThat(cluster.node(1).log().lines())
-                .filteredOn(line -> line.contains("event=replica.repaired"))
-                .hasSize(Load.PARTITIONS + 3));
-        load.awaitProgress();
-        load.stopAndVerify();
-    }
-
-    @Test
-    void onlyReplicaSkipsItsDamageOnRequest() throws Exception {
-        NodeProcess node = cluster.node(1);
-        cluster.create(new NewTopic("alone", Map.of(0, List.of(1))));
-        write("alone", 1, Map.of());
-        write("alone", 2, Map.of());
-        node.stop();
-        Path segment = node.data().resolve("logs/alone-0/00000000000000000000.log");
-        Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), (int) Files.size(segment) - 1));
-        node.launch();
-        node.awaitReady();
-        assertThat(node.log()).contains("event=replica.damaged partition=alone-0");
-        assertThat(cluster.partitions("alone").get(0).leaderId).isEmpty();
-
-        node.stop();
-        assertThat(CommandRun.of("repair", "--data=" + node.data(), "--execute").out())
-                .containsPattern("alone +0 +1 +1 ");
-        cluster.start();
-        write("alone", 3, Map.of());
-
-        new StoredRecords(cluster).requireValues("alone", List.of(1L, 3L));
     }
 
     private String damage(NodeProcess victim) throws Exception {

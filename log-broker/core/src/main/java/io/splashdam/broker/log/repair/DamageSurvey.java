@@ -105,7 +105,7 @@ public final class DamageSurvey {
         if (!found.isEmpty()) {
             losses.addAll(found);
             long first = found.stream().mapToLong(Loss::from).min().orElseThrow();
-            damaged.put(id.directoryName(), new SkipRequest.Range(first, endOffset));
+            damaged.put(id.directoryName(), new SkipRequest.Range(checkpoint.startOffset(), first, endOffset));
         }
     }
 

@@ -34,15 +34,17 @@ public final class LogRewrite {
     private final long startOffset;
     private final long endOffset;
     private final LeaderEpochs epochs;
+    private final boolean wasIncomplete;
     private final LostMarkers markers;
 
-    private LogRewrite(LogDirectory directory, PartitionLog log, long endOffset, long nowMs) throws IOException {
+    private LogRewrite(LogDirectory directory, PartitionLog log, SkipRequest.Range range, long nowMs) throws IOException {
         this.directory = directory;
         this.log = log;
         this.nowMs = nowMs;
-        startOffset = log.startOffset();
-        this.endOffset = Math.max(endOffset, log.endOffset());
-        epochs = log.damage().isIncomplete() ? LeaderEpochs.NONE : log.epochs().known();
+        startOffset = Math.max(range.startOffset(), log.startOffset());
+        endOffset = Math.max(range.endOffset(), log.endOffset());
+        epochs = log.epochs().known();
+        wasIncomplete = log.damage().isIncomplete();
         markers = new LostMarkers(log);
     }
 
@@ -64,7 +66,7 @@ public final class LogRewrite {
             }
             // Damage of the journal or the checkpoint concerns all logs, and a single node cannot repair any.
             if (isLastCopy == null ? !each.damage().isSound() : range != null && isLastCopy.test(each.id())) {
-                new LogRewrite(directory, each, range == null ? 0 : range.endOffset(), nowMs).run();
+                new LogRewrite(directory, each, range == null ? new SkipRequest.Range(0, 0, 0) : range, nowMs).run();
             }
         }
         directory.disk().delete(SkipRequest.FILE);
@@ -82,6 +84,7 @@ public final class LogRewrite {
         if (log.endOffset() < endOffset) {
             skipTo(endOffset, Math.max(0, epochAt(endOffset - 1, log.epochs().latest())));
         }
+        log.retention().advanceStartOffset(Math.min(startOffset, log.endOffset()));
         directory.checkpointer().checkpoint(log);
         AsideFiles.delete(log.disk(), log.directory());
         log.damage().markComplete();
@@ -95,8 +98,9 @@ public final class LogRewrite {
             offset = batch.nextOffset();
             hasSkipped |= aside.hasSkipped();
             int epoch = epochAt(batch.baseOffset(), batch.leaderEpoch());
-            // A batch of an older epoch is from a part of the log that a leader has replaced.
-            if (epoch >= log.epochs().latest() && makeRoomFor(batch)) {
+            // An older epoch after the end is from a part of the log that a leader has replaced.
+            boolean isReplaced = batch.baseOffset() >= endOffset && batch.leaderEpoch() < epochs.at(endOffset);
+            if (!isReplaced && makeRoomFor(batch)) {
                 if (batch.baseOffset() > log.endOffset() && (hasSkipped || !log.config().compact())) {
                     skipTo(batch.baseOffset(), epoch);
                 }
@@ -115,7 +119,10 @@ public final class LogRewrite {
     }
 
     private int epochAt(long offset, int otherwise) {
-        return epochs.at(offset) < 0 ? otherwise : epochs.at(offset);
+        int known = epochs.at(offset);
+        // An incomplete log may not know its last epochs.
+        boolean isCertain = known >= 0 && (!wasIncomplete || known < epochs.at(endOffset));
+        return Math.max(log.epochs().latest(), isCertain ? known : Math.max(known, otherwise));
     }
 
     /** The first batch may begin below the log start offset. Returns false if a batch overlaps the previous one. */
@@ -151,6 +158,5 @@ public final class LogRewrite {
         new BatchView().wrap(batch, batch.position()).assignOffset(baseOffset, epoch);
         log.appender().stageCopied(batch);
         log.appender().writeStaged(nowMs);
-        log.retention().advanceStartOffset(Math.min(startOffset, log.endOffset()));
     }
 }

@@ -1,5 +1,10 @@
 package io.splashdam.broker.log.repair;
 
+import io.splashdam.broker.log.segment.AsideFiles;
+import io.splashdam.broker.log.segment.SoundBatches;
+import io.splashdam.broker.record.BatchView;
+import java.util.HashSet;
+import java.util.Set;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.segment.AbortedTransaction;
 import io.splashdam.broker.log.segment.Segment;
@@ -32,7 +37,7 @@ final class LostMarkers {
     }
 
     /** Returns the markers for the gap between the log end and {@code nextOffset}, by their offsets. */
-    NavigableMap<Long, ByteBuffer> before(long nextOffset, long nowMs) {
+    NavigableMap<Long, ByteBuffer> before(long nextOffset, long nowMs) throws IOException {
         NavigableMap<Long, ByteBuffer> markers = new TreeMap<>();
         List<ActiveProducer> committed = new ArrayList<>();
         for (ActiveProducer each : log.appender().producers().active()) {
@@ -45,13 +50,29 @@ final class LostMarkers {
                 }
             }
         }
-        // The real commit marker may follow the gap. It then only commits the rest of the transaction.
+        removeCommittedLater(committed, nextOffset);
         for (long offset = log.endOffset(); offset < nextOffset && !committed.isEmpty(); offset++) {
             if (!markers.containsKey(offset)) {
                 markers.put(offset, marker(committed.remove(0), true, nowMs));
             }
         }
         return markers;
+    }
+
+    /** A producer needs no marker in the gap if its next one is a commit. */
+    private void removeCommittedLater(List<ActiveProducer> producers, long from) throws IOException {
+        Set<Long> undecided = new HashSet<>();
+        producers.forEach(each -> undecided.add(each.producerId()));
+        try (var later = new SoundBatches(log.disk(), AsideFiles.list(log.disk(), log.directory()), -1)) {
+            BatchView batch = later.next(from);
+            for (; batch != null && !undecided.isEmpty(); batch = later.next(batch.nextOffset())) {
+                long producerId = batch.producerId();
+                EndTransactionMarker marker = batch.isControl() ? EndTransactionMarker.of(batch) : null;
+                if (marker != null && undecided.remove(producerId) && marker.isCommit()) {
+                    producers.removeIf(each -> each.producerId() == producerId);
+                }
+            }
+        }
     }
 
     private boolean isStillOpen(ActiveProducer producer) {

@@ -21,6 +21,9 @@ public final class SegmentCheck {
     private final int expectedDigest;
     private final SliceCheck check = new SliceCheck(Digests.NONE);
 
+    /** The name under which the file was last read. The cleaner may give it to another file meanwhile. */
+    private String path = "";
+
     /** Prepares the check of a segment of a log that ends at {@code end}. */
     public SegmentCheck(Disk disk, Segment segment, LogEnd end) {
         this.disk = disk;
@@ -53,6 +56,7 @@ public final class SegmentCheck {
     public int step(ByteBuffer buffer) throws IOException {
         int from = check.bytes();
         int skipped = from % Disk.BLOCK_BYTES;
+        path = segment.file().path();
         read(from - skipped, buffer.clear().limit(PART_BYTES));
         int bytes = Math.max(0, Math.min(buffer.position() - skipped, limit - from));
         if (!check.add(buffer.slice(skipped, bytes)) || (isDone() && check.validBytes() != limit)) {
@@ -65,7 +69,6 @@ public final class SegmentCheck {
     }
 
     private void read(long position, ByteBuffer into) throws IOException {
-        String path = segment.file().path();
         if (!disk.exists(path)) {
             throw damage(0, "the file is missing");
         }
@@ -84,6 +87,6 @@ public final class SegmentCheck {
     }
 
     private CorruptLogException damage(int position, String what) {
-        return new CorruptLogException(segment.file().path(), position, segment.baseOffset(), what);
+        return new CorruptLogException(path, position, segment.baseOffset(), what);
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the sound batches of one file. After damage it searches for the next batch with a correct checksum. The checksum
- * does not cover the base offset, so that is compared with both neighbors, and restored if they agree.
+ * covers neither the base offset nor the leader epoch, so these are compared with the neighbors, and corrected.
  */
 final class SegmentSalvage implements AutoCloseable {
     private static final int CHUNK_BYTES = 1 << 20;
@@ -21,6 +21,7 @@ final class SegmentSalvage implements AutoCloseable {
     private final BatchScanner scanner;
     private long position;
     private long expectedOffset;
+    private int lastEpoch = -1;
     private boolean isSearching;
     private boolean hasSkipped;
     private @Nullable BatchView current;
@@ -57,7 +58,8 @@ final class SegmentSalvage implements AutoCloseable {
         long count = header.lastOffsetDelta() + 1L;
         long end = scanner.nextPosition();
         boolean isInOrder = base >= expectedOffset && base - expectedOffset <= Integer.MAX_VALUE;
-        if (isSearching && !isInOrder) {
+        // The bytes that were skipped have had at least one offset.
+        if (isSearching && (!isInOrder || base == expectedOffset)) {
             return false;
         }
         if (base == expectedOffset && base + count <= wantedOffset && offsetAt(end) == base + count) {
@@ -73,8 +75,18 @@ final class SegmentSalvage implements AutoCloseable {
         } else if (!isInOrder || (following >= expectedOffset && following < base + count)) {
             return false;
         }
+        correctEpoch(batch, end);
         current = batch;
         return advance(end, batch.nextOffset());
+    }
+
+    private void correctEpoch(BatchView batch, long end) throws IOException {
+        boolean isFollowed = scanner.open(end, size).next() && scanner.batch().leaderEpoch() >= lastEpoch;
+        int highest = isFollowed ? scanner.batch().leaderEpoch() : Integer.MAX_VALUE;
+        if (batch.leaderEpoch() < lastEpoch || (batch.leaderEpoch() > highest && highest >= 0)) {
+            batch.assignOffset(batch.baseOffset(), lastEpoch < 0 ? highest : lastEpoch);
+        }
+        lastEpoch = batch.leaderEpoch();
     }
 
     private boolean advance(long nextPosition, long nextOffset) {

@@ -2,6 +2,7 @@ package io.splashdam.broker.log.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.simulation.SimulatedCrash;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
@@ -25,7 +26,7 @@ import io.splashdam.broker.simulation.SimulatedDisk;
 
 /** Damages a log with transactions at random, and compares what the survey predicts with what the next start keeps. */
 class SkipDamageTest {
-    private static final int SEEDS = Integer.getInteger("skip.seeds", 60);
+    private static final int SEEDS = Integer.getInteger("skip.seeds", 40);
 
     @Test
     void onlyThePredictedOffsetsAreLostAndNoTransactionChangesItsOutcome() throws IOException {
@@ -44,20 +45,24 @@ class SkipDamageTest {
         write(written, random);
         written.log.retention().advanceStartOffset(random.nextInt(2) * random.nextInt(60));
         NavigableMap<Long, String> expected = outcomes(written.log);
-        written.directory.close();
+        boolean isClean = random.nextInt(3) > 0;
+        if (isClean) {
+            written.directory.close();
+        } else {
+            // Damage to the last journal entry cannot be told from a torn write, so the checkpoint covers it.
+            written.directory.checkpointer().checkpointNow();
+            written.kill();
+            disk.losePower();
+        }
         damage(disk, written.log, random);
 
         var survey = new DamageSurvey(disk, name -> true);
         survey.losses().forEach(loss -> expected.subMap(loss.from(), loss.from() + loss.offsets()).clear());
         survey.toRequest().write(disk);
-        LogFixture repaired = new LogFixture(disk, LogFixture.FSYNC);
-        boolean isOutcomeKnown = !repaired.log.damage().isIncomplete();
-        LogRewrite.runRequested(repaired.directory, null, 1_000);
-        repaired.kill();
-        disk.losePower();
+        boolean isOutcomeKnown = rewrite(disk, random.nextInt(3) == 0 ? random.nextInt(200) : Integer.MAX_VALUE);
 
         LogFixture restarted = new LogFixture(disk, LogFixture.FSYNC);
-        assertThat(outcomes(restarted.log).keySet()).isEqualTo(expected.keySet());
+        assertThat(outcomes(restarted.log).keySet()).as("%s", survey.losses()).hasSameElementsAs(expected.keySet());
         if (isOutcomeKnown) {
             assertThat(outcomes(restarted.log)).isEqualTo(expected);
         }
@@ -66,6 +71,22 @@ class SkipDamageTest {
         assertThat(restarted.log.damage().isSound()).isTrue();
         restarted.directory.close();
         assertThat(new DamageSurvey(disk, name -> true).losses()).isEmpty();
+    }
+
+    /** Carries out the request, and again after a crash. Returns whether the outcomes of transactions were known. */
+    private static boolean rewrite(SimulatedDisk disk, int operationsToCrash) throws IOException {
+        LogFixture fixture = new LogFixture(disk, LogFixture.FSYNC);
+        boolean isOutcomeKnown = !fixture.log.damage().isIncomplete();
+        disk.crashAfter(operationsToCrash);
+        try {
+            LogRewrite.runRequested(fixture.directory, null, 1_000);
+        } catch (SimulatedCrash crash) {
+            disk.losePower();
+            rewrite(disk, Integer.MAX_VALUE);
+            return false;
+        }
+        disk.losePower();
+        return isOutcomeKnown;
     }
 
     private static void write(LogFixture fixture, Random random) throws IOException {

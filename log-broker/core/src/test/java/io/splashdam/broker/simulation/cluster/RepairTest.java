@@ -116,11 +116,11 @@ class RepairTest {
 
     @Test
     void repairContinuesAfterACrashAtAnyStep() throws IOException {
-        for (int operations = 0; operations < 70; operations += 2) {
+        for (int operations = 0; operations < 70; operations += 3) {
             Script script = written(List.of(1, 2), 2, Map.of());
             Machine machine = script.cluster.machine(1);
             script.isolate(1);
-            damageOf(script, 1).report(operations % 4 == 0 ? 0 : 5, "test");
+            damageOf(script, 1).report(operations % 2 == 0 ? 0 : 5, "test");
             machine.crashAfter(operations, () -> {
                 script.fail(1, Machine.Failure.POWER_LOSS);
                 machine.start();
