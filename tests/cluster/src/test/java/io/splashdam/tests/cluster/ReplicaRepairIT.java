@@ -62,12 +62,15 @@ class ReplicaRepairIT extends ClusterFixture {
         assertThat(output("repair --broker 1 --topic numbers").lines()).hasSize(1 + Load.PARTITIONS);
         assertThat(cluster.node(1).log()).doesNotContain("replica.damaged");
 
-        output("repair --broker 1 --topic numbers --topic __consumer_offsets --topic __transaction_state --execute");
-
-        Eventually.holds("the replicas are copied", () -> assertThat(cluster.node(1).log().lines())
-                .filteredOn(line -> line.contains("event=replica.repaired"))
-                .hasSize(Load.PARTITIONS + 3));
-        load.awaitProgress();
+        for (int round = 0; round < ROUNDS; round++) {
+            NodeProcess node = cluster.node(1 + round % 3);
+            int logged = node.log().length();
+            output("repair --topic numbers --topic __consumer_offsets --topic __transaction_state --execute --broker " + node.id());
+            Eventually.holds("the replicas are copied", () -> assertThat(node.log().substring(logged).lines())
+                    .filteredOn(line -> line.contains("event=replica.repaired"))
+                    .hasSize(Load.PARTITIONS + 3));
+            load.awaitProgress();
+        }
         load.stopAndVerify();
     }
 
