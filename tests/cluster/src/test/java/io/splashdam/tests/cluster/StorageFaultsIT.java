@@ -2,6 +2,7 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -20,10 +21,12 @@ import org.junit.jupiter.api.BeforeEach;
 
 /**
  * Damages one kind of file of one node in each round, under load. The next round begins when the node has the same records
- * as the others again. {@code -Dcluster.files=REGEX} selects kinds of files.
+ * as the others again. {@code -Dcluster.files=REGEX} selects kinds of files, and {@code
+ * -Dcluster.seconds} ends the test early.
  */
 class StorageFaultsIT extends ClusterFixture {
     private static final String KINDS = System.getProperty("cluster.files", ".*");
+    private static final int MAX_SECONDS = Integer.getInteger("cluster.seconds", Integer.MAX_VALUE);
     private static final int FILES_PER_ROUND = 3;
 
     private final Random random = new Random(SEED);
@@ -59,7 +62,10 @@ class StorageFaultsIT extends ClusterFixture {
     @Test
     void damageOfAnyFileOfOneNodeLosesNothing() throws Exception {
         List<String> commands = new ArrayList<>();
-        for (int round = 1; round <= ROUNDS; round++) {
+        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_SECONDS);
+        int round = 0;
+        while (round < ROUNDS && System.nanoTime() - endNs < 0) {
+            round++;
             NodeProcess victim = cluster.node(1 + random.nextInt(3));
             String damage = damage(victim);
             System.out.printf("%tT round %d: %s%n", System.currentTimeMillis(), round, damage);
@@ -71,7 +77,7 @@ class StorageFaultsIT extends ClusterFixture {
         load.stopAndVerify();
         System.out.printf(
                 "%d rounds: %d healed by themselves, %d needed a command, none lost data%n",
-                ROUNDS, ROUNDS - commands.size(), commands.size());
+                round, round - commands.size(), commands.size());
         commands.forEach(System.out::println);
     }
 
