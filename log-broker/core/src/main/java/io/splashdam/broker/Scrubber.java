@@ -132,11 +132,10 @@ final class Scrubber implements MetricSource {
     private void onFailure(PartitionLog current, IOException e) {
         SegmentCheck failed = Objects.requireNonNull(check);
         check = null;
+        boolean isReplaced = e instanceof CorruptLogException found && !failed.segment().hasFile(found.file());
         if (e instanceof FileSystemException || e instanceof ClosedChannelException) {
             log.warn("Could not check {}: {}", failed.segment(), FailureText.of(e));
-        } else if (e instanceof CorruptLogException found && !failed.segment().hasFile(found.file())) {
-            log.debug("{} was replaced during its check", found.file());
-        } else if (isPartOf(current, failed)) {
+        } else if (!isReplaced && isPartOf(current, failed)) {
             String reason = e instanceof CorruptLogException
                     ? String.valueOf(e.getMessage())
                     : failed.segment() + " cannot be read: " + FailureText.of(e);
