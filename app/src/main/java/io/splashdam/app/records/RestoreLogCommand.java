@@ -130,10 +130,14 @@ public final class RestoreLogCommand implements Callable<Integer> {
     private Result restore(StoredLog log, int target) throws IOException {
         connect.requireListener();
         Map<String, Object> defaults = Map.of(
-                "max.block.ms", timeout.ms(),
-                "enable.metrics.push", "false",
-                "max.request.size", MAX_REQUEST_BYTES,
-                "buffer.memory", (long) MAX_REQUEST_BYTES);
+                "max.block.ms",
+                timeout.ms(),
+                "enable.metrics.push",
+                "false",
+                "max.request.size",
+                MAX_REQUEST_BYTES,
+                "buffer.memory",
+                (long) MAX_REQUEST_BYTES);
         try (var producer = new KafkaProducer<>(
                 connect.clientConfig(defaults), new ByteArraySerializer(), new ByteArraySerializer())) {
             if (producer.partitionsFor(topic).size() <= target) {

@@ -88,7 +88,9 @@ public final class RebuildQuorumCommand implements Callable<Integer> {
             line("set aside", "logs of topics that this metadata lacks: " + Words.examples(report.unknownLogs()));
         }
         if (!report.partitionsOfOthers().isEmpty()) {
-            line("offline", "until another broker returns with its disk: " + Words.examples(report.partitionsOfOthers()));
+            line(
+                    "offline",
+                    "until another broker returns with its disk: " + Words.examples(report.partitionsOfOthers()));
         }
         terminal.out().println();
         String how = report.isController() ? "" : " with --quorum " + report.nodeId() + "@HOST:PORT";

@@ -23,7 +23,8 @@ class StoredLogTest {
 
     @Test
     void onlyCommittedRecordsAreRead() throws IOException {
-        try (FileRecords file = FileRecords.open(directory.resolve("00000000000000000000.log").toFile())) {
+        try (FileRecords file =
+                FileRecords.open(directory.resolve("00000000000000000000.log").toFile())) {
             file.append(transactional(0, 1, "aborted"));
             file.append(transactional(1, 2, "committed"));
             file.append(marker(2, 1, ControlRecordType.ABORT));

@@ -188,12 +188,14 @@ final class BrokerStartup {
         ClusterImage image = loaded.image();
         RecoveryReport report;
         try {
-            report = directory.recover(Replicas.expectedLogs(image, config.current()), loaded.isObsolete(), loaded.reasons());
+            report = directory.recover(
+                    Replicas.expectedLogs(image, config.current()), loaded.isObsolete(), loaded.reasons());
         } catch (CorruptLogException e) {
             String remedy = "restore a backup, or see what would be lost with `splashdam repair --data " + disk + "`";
             throw image.isCluster() ? e : e.withRemedy(remedy);
         }
-        LogRewrite.runRequested(directory, image.isCluster() ? id -> Repairs.isLastCopy(id, image) : null, clock.millis());
+        LogRewrite.runRequested(
+                directory, image.isCluster() ? id -> Repairs.isLastCopy(id, image) : null, clock.millis());
         return report;
     }
 
@@ -283,20 +285,29 @@ final class BrokerStartup {
     /** Starts the thread for retention and backups, and returns it. */
     ScheduledExecutorService startMaintenance(LocalStorage storage) {
         var timer = supervisor.add(
- new SupervisedExecutor("splashdam-maintenance", Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW));
+                new SupervisedExecutor("splashdam-maintenance", Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW));
         toClose.push(timer::stop);
         LongSupplier producerExpirationMs = () -> config.current().storage().producerIdExpirationMs();
-        new Maintenance(partitions, storage.ring(), storage.directory().writeOutage(), expiryClock, producerExpirationMs)
+        new Maintenance(
+                        partitions,
+                        storage.ring(),
+                        storage.directory().writeOutage(),
+                        expiryClock,
+                        producerExpirationMs)
                 .every(initial.storage().retentionCheckIntervalMs(), timer);
         long intervalMs = initial.storage().retentionCheckIntervalMs();
-        Runnable expire = () -> storage.directory().removal().expire(initial.storage().setAsideRetentionMs(), expiryClock.earliestMs());
+        Runnable expire = () ->
+                storage.directory().removal().expire(initial.storage().setAsideRetentionMs(), expiryClock.earliestMs());
         var unused = timer.scheduleWithFixedDelay(expire, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
         mode.serveBackups(storage, timer);
         return timer;
     }
 
     void compareClocks(
-            NodeMode.Loaded loaded, Supplier<ClusterImage> images, ScheduledExecutorService timer, BrokerMonitoring monitoring) {
+            NodeMode.Loaded loaded,
+            Supplier<ClusterImage> images,
+            ScheduledExecutorService timer,
+            BrokerMonitoring monitoring) {
         monitoring.metrics().add(expiryClock);
         Peers peers = loaded.peers();
         if (peers != null) {
@@ -306,7 +317,8 @@ final class BrokerStartup {
     }
 
     void startScrubber(LogDirectory directory, BrokerMonitoring monitoring) {
-        var thread = supervisor.add(new ReplicationThread("splashdam-scrubber", Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW));
+        var thread = supervisor.add(
+                new ReplicationThread("splashdam-scrubber", Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW));
         toClose.push(thread::stop);
         monitoring.metrics().add(new Scrubber(directory, initial.storage(), thread));
     }

@@ -70,7 +70,12 @@ final class ClusterNode implements NodeMode {
         if (controlPlane.claimsAllRecords()) {
             opened.lastRun().expectUnforcedBatches();
         }
-        return new Loaded(registered, controlPlane.controller(published), topicId -> true, controlPlane.recordedRemovals(), peers);
+        return new Loaded(
+                registered,
+                controlPlane.controller(published),
+                topicId -> true,
+                controlPlane.recordedRemovals(),
+                peers);
     }
 
     @Override

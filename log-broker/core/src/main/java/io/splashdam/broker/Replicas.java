@@ -1,6 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicChanges;
@@ -19,6 +18,7 @@ import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.supervision.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -234,7 +234,11 @@ final class Replicas implements MetadataListener {
         for (Partition each : replicas) {
             Progress.advance();
             partitions.remove(each);
-            directory.delete(each.log(), image.topic(each.topicId()) == null ? LogRemoval.Reason.TOPIC_DELETED : LogRemoval.Reason.REPLICA_MOVED);
+            directory.delete(
+                    each.log(),
+                    image.topic(each.topicId()) == null
+                            ? LogRemoval.Reason.TOPIC_DELETED
+                            : LogRemoval.Reason.REPLICA_MOVED);
         }
     }
 

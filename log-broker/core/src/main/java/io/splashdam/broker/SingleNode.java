@@ -1,7 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.supervision.SupervisedExecutor;
-import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.controller.LocalController;
 import io.splashdam.broker.log.LogDirectoryConfig;
@@ -9,6 +7,8 @@ import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.partition.LeadershipListener;
 import io.splashdam.broker.quorum.LocalQuorum;
+import io.splashdam.broker.supervision.SupervisedExecutor;
+import io.splashdam.broker.supervision.Supervisor;
 import java.io.IOException;
 import java.util.Deque;
 import java.util.Objects;
@@ -45,7 +45,8 @@ final class SingleNode implements NodeMode {
         controller =
                 new LocalController(metadataThread, quorum, directory.clusterId(), directory.nodeId(), this::topicId);
         ClusterImage image = controller.load();
-        return new Loaded(image, controller, image::isDeleted, (topicId, partition) -> LogRemoval.Reason.TOPIC_DELETED, null);
+        return new Loaded(
+                image, controller, image::isDeleted, (topicId, partition) -> LogRemoval.Reason.TOPIC_DELETED, null);
     }
 
     /** Returns a random topic id: a UUID of version 4, which never equals one of the ids that Kafka reserves. */

@@ -1,7 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.backup.BackupFile;
 import io.splashdam.broker.backup.Manifest;
 import io.splashdam.broker.backup.Restore;
@@ -13,6 +11,8 @@ import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.quorum.LocalQuorum;
 import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +35,8 @@ final class SnapshotRequests {
     private static final Logger log = LoggerFactory.getLogger(SnapshotRequests.class);
     private static final RepeatLog errors = RepeatLog.of(SnapshotRequests.class);
     private static final long POLL_MS = 500;
-    private static final List<String> METADATA = List.of("splashdam.properties", LocalQuorum.FILES.get(0), LocalQuorum.FILES.get(1));
+    private static final List<String> METADATA =
+            List.of("splashdam.properties", LocalQuorum.FILES.get(0), LocalQuorum.FILES.get(1));
 
     private final SnapshotFolder folder;
     private final Disk disk;

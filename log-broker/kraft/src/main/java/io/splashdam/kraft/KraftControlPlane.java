@@ -69,7 +69,8 @@ final class KraftControlPlane implements ControlPlane {
     private @Nullable CompletableFuture<Void> shutdown;
 
     /** The parts that exist once the broker has registered. */
-    private record Session(long epoch, ImageFeed images, Heartbeats heartbeats, IsrBatcher isr, ControllerChannel isrChannel) {}
+    private record Session(
+            long epoch, ImageFeed images, Heartbeats heartbeats, IsrBatcher isr, ControllerChannel isrChannel) {}
 
     KraftControlPlane(BrokerConfig config, QuorumNode node, PreviousEpoch previousEpoch) {
         this.config = config;
@@ -174,7 +175,11 @@ final class KraftControlPlane implements ControlPlane {
 
     @Override
     public Controller controller(Supplier<ClusterImage> published) {
-        var controller = new ForwardingController(this::forward, published, producerIds::next, () -> node.raft().image().get().producerIds().nextProducerId());
+        var controller = new ForwardingController(
+                this::forward,
+                published,
+                producerIds::next,
+                () -> node.raft().image().get().producerIds().nextProducerId());
         onImageApplied = controller::onImageApplied;
         return controller;
     }

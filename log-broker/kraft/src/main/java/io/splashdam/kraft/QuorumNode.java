@@ -1,13 +1,7 @@
 package io.splashdam.kraft;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import io.splashdam.broker.supervision.Supervisor;
-import io.splashdam.broker.NodeConsole;
-import io.splashdam.kraft.raft.Resignation;
-import io.splashdam.broker.supervision.Progress;
-import io.splashdam.broker.supervision.Progress.Trait;
-import io.splashdam.kraft.concurrent.KafkaThread;
 import io.splashdam.broker.ControlPlaneFactory;
+import io.splashdam.broker.NodeConsole;
 import io.splashdam.broker.SecuredMarker;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.config.BrokerConfig;
@@ -19,7 +13,12 @@ import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
+import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.kraft.concurrent.Components;
+import io.splashdam.kraft.concurrent.KafkaThread;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.concurrent.Waiting;
 import io.splashdam.kraft.controller.ControllerApis;
@@ -37,6 +36,7 @@ import io.splashdam.kraft.formation.QuorumDirectory;
 import io.splashdam.kraft.formation.SingleNodeConversion;
 import io.splashdam.kraft.metadata.SecurityConverter;
 import io.splashdam.kraft.raft.RaftNode;
+import io.splashdam.kraft.raft.Resignation;
 import io.splashdam.kraft.rpc.ControllerChannel;
 import io.splashdam.kraft.rpc.Ports;
 import io.splashdam.server.login.ClientSecurity;
@@ -100,7 +100,8 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         }
     }
 
-    private QuorumNode(BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled) throws IOException {
+    private QuorumNode(BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled)
+            throws IOException {
         this.config = config;
         cluster = Objects.requireNonNull(config.cluster());
         aborted = failure.applyToEither(cancelled.thenApply(done -> "the start was cancelled"), Function.identity());
@@ -140,8 +141,10 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
             throw e;
         } catch (Exception e) {
             close();
-            throw new IOException("the metadata in " + directory.metadata().path() + " cannot be opened (" + FailureText.of(e)
- + "): check the disk, its free space and the permissions; if the other controllers are healthy, delete that directory, so that the node copies it from them", e);
+            throw new IOException(
+                    "the metadata in " + directory.metadata().path() + " cannot be opened (" + FailureText.of(e)
+                            + "): check the disk, its free space and the permissions; if the other controllers are healthy, delete that directory, so that the node copies it from them",
+                    e);
         }
         log.info(EventLine.of("cluster.joined")
                 .with("cluster.id", raft.identity().requiredClusterId())
@@ -192,10 +195,12 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
                 .addListener(() ->
                         authentication.updateUsers(users.convert(raft.image().get())));
         var clock = new KafkaThread(
- "splashdam-controller-event", new Progress(Trait.IDLE_WHEN_PARKED, Trait.NOT_NEEDED_TO_FOLLOW), components);
-        QuorumController controller = components.add(Controllers.builder(
-                        config, raft.identity().requiredClusterId(), raft.client(), clock, this::onFault)
-                .build());
+                "splashdam-controller-event",
+                new Progress(Trait.IDLE_WHEN_PARKED, Trait.NOT_NEEDED_TO_FOLLOW),
+                components);
+        QuorumController controller = components.add(
+                Controllers.builder(config, raft.identity().requiredClusterId(), raft.client(), clock, this::onFault)
+                        .build());
         listener.serve(new ControllerApis(
                 config,
                 raft,

@@ -69,7 +69,8 @@ class QuorumRepairIT {
             ClusterImage image = cluster.start(1, Map.of()).image();
             assertThat(image.topic("kept").assignment().get(0).leaderEpoch()).isGreaterThan(Rebuild.GAP);
             assertThat(image.topic("forgotten")).isNull();
-            assertThat(cluster.directory(1).resolve("set-aside")).isDirectoryRecursivelyContaining("glob:**/forgotten-0/partition.metadata");
+            assertThat(cluster.directory(1).resolve("set-aside"))
+                    .isDirectoryRecursivelyContaining("glob:**/forgotten-0/partition.metadata");
             assertThatThrownBy(() -> rebuild(cluster, 1, true)).hasMessageContaining("in use");
         }
     }

@@ -195,13 +195,14 @@ final class BrokerSettings {
             1,
             NO_LIMIT,
             "If it takes longer to write an entry of the journal and to force it to disk, a warning is logged."));
-    static final Setting THREAD_STALL_TIMEOUT_MS = add(Setting.int32(
-            "thread.stall.timeout.ms",
-            MS,
-            "20000",
-            100,
-            NO_LIMIT,
-            "A node hands over its roles if an essential thread makes no progress for this time, or if no follower reaches it."));
+    static final Setting THREAD_STALL_TIMEOUT_MS = add(
+            Setting.int32(
+                    "thread.stall.timeout.ms",
+                    MS,
+                    "20000",
+                    100,
+                    NO_LIMIT,
+                    "A node hands over its roles if an essential thread makes no progress for this time, or if no follower reaches it."));
 
     // ---- topics
 
@@ -289,9 +290,13 @@ final class BrokerSettings {
             "The minimum time between the starts of two passes of the scrubber. The first pass begins at most ten"
                     + " minutes after the start."));
     static final Setting SET_ASIDE_RETENTION_MS = add(Setting.int64(
-"log.set.aside.retention.ms", MS, "604800000", -1, NO_LIMIT,
-"The time for which a log that the metadata does not know is kept in the directory set-aside."
- + " -1 keeps it for ever."));
+            "log.set.aside.retention.ms",
+            MS,
+            "604800000",
+            -1,
+            NO_LIMIT,
+            "The time for which a log that the metadata does not know is kept in the directory set-aside."
+                    + " -1 keeps it for ever."));
 
     // ---- compaction
 

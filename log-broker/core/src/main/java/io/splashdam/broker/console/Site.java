@@ -83,7 +83,8 @@ public final class Site {
             throws IOException {
         String at = address.getHostString() + ":" + address.getPort();
         if (address.isUnresolved()) {
-            throw new IOException("cannot listen on " + at + ": the host name is not known; correct it, or use an IP address");
+            throw new IOException(
+                    "cannot listen on " + at + ": the host name is not known; correct it, or use an IP address");
         }
         ConsoleFactory factory = ServiceLoader.load(ConsoleFactory.class)
                 .findFirst()

@@ -234,8 +234,9 @@ sealed interface MetadataCommand
     }
 
     private static IllegalStateException unreadable(byte kind, byte version) {
-        return new IllegalStateException("Expected a metadata command that this version knows, but found kind " + kind
-                + " version " + version + ". The data directory was written by a newer version of Splashdam: use that version.");
+        return new IllegalStateException(
+                "Expected a metadata command that this version knows, but found kind " + kind + " version " + version
+                        + ". The data directory was written by a newer version of Splashdam: use that version.");
     }
 
     private static UUID uuid(ByteBuffer in) {

@@ -62,7 +62,8 @@ public final class NewUsers {
             Controller.Outcome outcome =
                     controller.security().setCredential(user, password).join();
             if (!outcome.isDone()) {
-                throw new IOException("the user " + user + " of " + FILE + " cannot be created: " + outcome.message() + "; remove that cause, or delete the file to start without its users");
+                throw new IOException("the user " + user + " of " + FILE + " cannot be created: " + outcome.message()
+                        + "; remove that cause, or delete the file to start without its users");
             }
             audit.change(EventLine.of("user.imported")
                     .with("user", user)

@@ -62,7 +62,8 @@ final class Follower {
     Position position(int maxBytes, long nowMs) {
         long end = partition.flushedEnd();
         // A transaction can still be open although its records have been deleted.
-        fullCopy.onRequest(end == partition.startOffset() && partition.committed().lastStableOffset() == end, nowMs);
+        fullCopy.onRequest(
+                end == partition.startOffset() && partition.committed().lastStableOffset() == end, nowMs);
         return new Position(
                 partition.log().id(),
                 partition.leaderEpoch(),
@@ -103,7 +104,8 @@ final class Follower {
             return onOutOfRange(range);
         }
         ErrorCode error = ((Refused) fetched).error();
-        return error == ErrorCode.KAFKA_STORAGE_ERROR && partition.log().damage().isIncomplete()
+        return error == ErrorCode.KAFKA_STORAGE_ERROR
+                        && partition.log().damage().isIncomplete()
                 ? new UseAside()
                 : new Retry(error.name());
     }
@@ -177,7 +179,8 @@ final class Follower {
         ByteBuffer batches = fetched.batches();
         int validBytes = validBytes(batches);
         if (validBytes < 0) {
-            return new Retry("the offsets after " + partition.flushedEnd() + " are not in ascending order on the leader");
+            return new Retry(
+                    "the offsets after " + partition.flushedEnd() + " are not in ascending order on the leader");
         }
         if (validBytes > 0 || !view.wrap(batches, batches.position()).isComplete()) {
             return new Append(new Records(

@@ -1,11 +1,7 @@
 package io.splashdam.broker.follower;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import io.splashdam.broker.failure.FailureText;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.function.Predicate;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.follower.LeaderConnection.Fetched;
 import io.splashdam.broker.follower.LeaderConnection.Position;
 import io.splashdam.broker.follower.LeaderConnection.Records;
@@ -17,12 +13,16 @@ import io.splashdam.broker.replication.ReplicationThrottle;
 import io.splashdam.broker.ring.AppendCallback;
 import io.splashdam.broker.ring.AppendTask;
 import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.supervision.RepeatLog;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +112,10 @@ public final class ReplicaFetcher {
     /** Reports a leader that is silent, long before the request times out. Called regularly. */
     public synchronized void tick() {
         long nowMs = services.scheduler().nowMs();
-        if (round != null && round.pendingSteps == 0 && round.expectedMs < nowMs && backoff.onWaiting(round.expectedMs, nowMs)) {
+        if (round != null
+                && round.pendingSteps == 0
+                && round.expectedMs < nowMs
+                && backoff.onWaiting(round.expectedMs, nowMs)) {
             report("all", "the leader does not respond");
         }
     }

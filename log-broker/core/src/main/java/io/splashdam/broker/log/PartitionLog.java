@@ -1,18 +1,18 @@
 package io.splashdam.broker.log;
 
-import io.splashdam.broker.log.disk.Disk;
-import java.util.Arrays;
-import java.util.Collection;
-import io.splashdam.broker.log.segment.SegmentList;
-import io.splashdam.broker.producer.ProducerStates;
 import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.log.segment.Segment;
+import io.splashdam.broker.log.segment.SegmentList;
 import io.splashdam.broker.log.segment.Segments;
 import io.splashdam.broker.log.segment.TimestampedOffset;
+import io.splashdam.broker.producer.ProducerStates;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**

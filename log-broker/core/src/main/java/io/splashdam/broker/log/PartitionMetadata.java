@@ -69,8 +69,9 @@ public final class PartitionMetadata {
             throw new CorruptLogException(
                     directory + '/' + FILE,
                     0,
-                    "expected topic id " + encode(id.topicId()) + " of " + id.topic() + ", but the directory belongs to "
-                            + encode(owner) + ": move it out of the data directory, and put back the right one if it exists");
+                    "expected topic id " + encode(id.topicId()) + " of " + id.topic()
+                            + ", but the directory belongs to " + encode(owner)
+                            + ": move it out of the data directory, and put back the right one if it exists");
         }
         disk.createDirectories(directory);
         write(disk, directory, id.topicId());

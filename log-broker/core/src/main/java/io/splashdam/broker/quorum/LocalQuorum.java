@@ -116,9 +116,11 @@ public final class LocalQuorum implements MetadataQuorum {
         end = sound.all().limit();
         // The first entry is committed before the first checkpoint is written.
         if (!sound.canRestore(other) || (end == 0 && disk.exists(CheckpointFile.PATH))) {
-            throw new DirectoryUnusableException(FILES.get(0) + " is damaged or missing at position "
-                    + contents.get(0).valid().limit() + ", and its copy at position " + contents.get(1).valid().limit()
-                    + ": restore a backup, or start with another data directory and copy the topics with splashdam restore-log");
+            throw new DirectoryUnusableException(
+                    FILES.get(0) + " is damaged or missing at position "
+                            + contents.get(0).valid().limit() + ", and its copy at position "
+                            + contents.get(1).valid().limit()
+                            + ": restore a backup, or start with another data directory and copy the topics with splashdam restore-log");
         }
         if (end > 0) {
             // A killed process may have left its last entry in the page cache only.
@@ -144,7 +146,9 @@ public final class LocalQuorum implements MetadataQuorum {
     private void restore(int index, Content sound, int position) throws IOException {
         log.warn(EventLine.of("metadata.repaired")
                 .with("file", FILES.get(index))
-                .with("reason", "a crash or damage has changed it from position " + position + " on, and its copy was sound")
+                .with(
+                        "reason",
+                        "a crash or damage has changed it from position " + position + " on, and its copy was sound")
                 .toString());
         DiskFile file = files.get(index);
         file.truncate(position);

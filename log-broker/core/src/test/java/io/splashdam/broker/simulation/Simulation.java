@@ -472,7 +472,13 @@ final class Simulation {
         CleanerConfig memory = new CleanerConfig(random.nextInt(3) == 0 ? 24 * 12 : 1 << 16, 1024);
         cleaning = directory()
                 .cleaner()
-                .begin(log, part, log.appender().cleaningSnapshot(), memory, LogCleaning.Throttle.UNLIMITED, Expiry.at(nowMs));
+                .begin(
+                        log,
+                        part,
+                        log.appender().cleaningSnapshot(),
+                        memory,
+                        LogCleaning.Throttle.UNLIMITED,
+                        Expiry.at(nowMs));
     }
 
     private void addTopic() {

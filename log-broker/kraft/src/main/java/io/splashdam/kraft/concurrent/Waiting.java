@@ -1,6 +1,5 @@
 package io.splashdam.kraft.concurrent;
 
-import org.jspecify.annotations.Nullable;
 import io.splashdam.broker.observe.EventLine;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -8,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +64,10 @@ public final class Waiting {
         } catch (TimeoutException e) {
             report(reason);
         } catch (ExecutionException e) {
-            throw new IOException("the start failed while " + reason + ": " + e.getMessage() + "; check the log of the active controller, and start again", e);
+            throw new IOException(
+                    "the start failed while " + reason + ": " + e.getMessage()
+                            + "; check the log of the active controller, and start again",
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the start was interrupted");

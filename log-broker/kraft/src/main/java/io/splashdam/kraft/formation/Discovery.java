@@ -65,7 +65,10 @@ public final class Discovery {
     /** Returns the status of this node. Any thread may call it. */
     public NodeStatus status() {
         return new NodeStatus(
-                directory.identity().withControllers(config.voters()), clock.millis(), waiting.elapsedMs(), directory.metadata().rebuild());
+                directory.identity().withControllers(config.voters()),
+                clock.millis(),
+                waiting.elapsedMs(),
+                directory.metadata().rebuild());
     }
 
     /** Blocks until the directory belongs to a cluster. */
@@ -82,7 +85,9 @@ public final class Discovery {
         do {
             Map<Integer, NodeStatus> peers = askVoters();
             take(Formation.next(status(), peers, Uuid::randomUuid));
-            if (rejoining.isRequired() || peers.values().stream().anyMatch(this::hasReplacedQuorum) || isRebuiltAgain()) {
+            if (rejoining.isRequired()
+                    || peers.values().stream().anyMatch(this::hasReplacedQuorum)
+                    || isRebuiltAgain()) {
                 rejoinAsVoter();
             }
         } while (!directory.identity().isMember());
@@ -90,7 +95,10 @@ public final class Discovery {
 
     private boolean hasReplacedQuorum(NodeStatus peer) {
         return directory.identity().isMember()
-                && directory.identity().requiredClusterId().equals(peer.identity().clusterId())
+                && directory
+                        .identity()
+                        .requiredClusterId()
+                        .equals(peer.identity().clusterId())
                 && rejoining.isRequiredBy(peer.rebuild());
     }
 
@@ -206,11 +214,13 @@ public final class Discovery {
         if (directory.identity().isMember()) {
             rejoining.join(quorum);
         }
-        directory.store(directory
-                .identity()
-                .withDirectoryId(Uuid::randomUuid)
-                .inCluster(quorum.clusterId(), Map.of())
-                .withControllers(controllers), quorum.rebuild());
+        directory.store(
+                directory
+                        .identity()
+                        .withDirectoryId(Uuid::randomUuid)
+                        .inCluster(quorum.clusterId(), Map.of())
+                        .withControllers(controllers),
+                quorum.rebuild());
     }
 
     /** Returns the quorum of a running cluster, after checking that this node can join it. */

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param uptimeMs the time since the node was started
  * @param rebuild the last rebuild of the quorum that the node's metadata belongs to, or null
  */
-public record NodeStatus(NodeIdentity identity, long clockMs, long uptimeMs, @Nullable Rebuild rebuild) {
+public record NodeStatus(
+        NodeIdentity identity,
+        long clockMs,
+        long uptimeMs,
+        @Nullable Rebuild rebuild) {
     /** Kafka numbers its own tags from 0. */
     private static final int TAG = 21_316;
 
@@ -28,7 +32,8 @@ public record NodeStatus(NodeIdentity identity, long clockMs, long uptimeMs, @Nu
                 return new NodeStatus(
                         NodeIdentity.of(fields),
                         fields.int64("clock.ms"),
- fields.int64("uptime.ms"), Rebuild.of(fields));
+                        fields.int64("uptime.ms"),
+                        Rebuild.of(fields));
             }
         }
         return null;

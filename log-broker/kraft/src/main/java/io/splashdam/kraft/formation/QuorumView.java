@@ -65,11 +65,17 @@ record QuorumView(
             Map<String, Short> features = new TreeMap<>();
             ApiVersionsResponseData versions = connection.versions();
             NodeStatus leaderStatus = NodeStatus.of(versions);
-            versions.finalizedFeatures()
-                    .forEach(feature -> features.put(feature.name(), feature.maxVersionLevel()));
+            versions.finalizedFeatures().forEach(feature -> features.put(feature.name(), feature.maxVersionLevel()));
             List<ReplicaState> replicas = new ArrayList<>(log(quorum).currentVoters());
             replicas.addAll(log(quorum).observers());
-            return new QuorumView(cluster.clusterId(), log(quorum).leaderId(), log(quorum).leaderEpoch(), addresses(quorum), features, replicas, leaderStatus == null ? null : leaderStatus.rebuild());
+            return new QuorumView(
+                    cluster.clusterId(),
+                    log(quorum).leaderId(),
+                    log(quorum).leaderEpoch(),
+                    addresses(quorum),
+                    features,
+                    replicas,
+                    leaderStatus == null ? null : leaderStatus.rebuild());
         } catch (ConnectException | UnknownHostException e) {
             throw new IOException("its controller at " + leader.address() + " cannot be reached", e);
         }

@@ -115,8 +115,8 @@ public final class SingleNodeConversion {
                 disk,
                 staged(MetadataFiles.LOG),
                 VoterState.first(founder.requiredDirectoryId(), end, null),
-                directory -> FirstVoters.write(
-                        founder, records, FileRawSnapshotWriter.create(directory, end), Time.SYSTEM));
+                directory ->
+                        FirstVoters.write(founder, records, FileRawSnapshotWriter.create(directory, end), Time.SYSTEM));
     }
 
     private void write(String path, Fields fields) throws IOException {

@@ -1,11 +1,11 @@
 package io.splashdam.kraft.raft;
 
-import io.splashdam.broker.supervision.Progress;
-import io.splashdam.broker.supervision.Progress.Trait;
-import io.splashdam.kraft.concurrent.KafkaThread;
 import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.broker.config.ListenerConfig;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.kraft.concurrent.Components;
+import io.splashdam.kraft.concurrent.KafkaThread;
 import io.splashdam.kraft.formation.FirstVoters;
 import io.splashdam.kraft.formation.NodeIdentity;
 import io.splashdam.kraft.formation.QuorumDirectory;
@@ -112,7 +112,8 @@ public final class RaftNode {
         // The log of a static quorum (kraft.version=0) does not contain the voters. Only Apache Kafka has such quorums.
         Map<Integer, InetSocketAddress> staticVoters = config.controllerListener() == null ? addresses() : Map.of();
         unknownLeaders = new UnknownLeaderGuard(client, listener, identity.nodeId());
-        client.initialize(staticVoters, unknownLeaders.guard(files.votes(stop)), components.add(new Metrics()), ignored -> {});
+        client.initialize(
+                staticVoters, unknownLeaders.guard(files.votes(stop)), components.add(new Metrics()), ignored -> {});
         image.addListener(() -> knownVoters.update(voters()));
         registerLoader(logSettings);
     }
@@ -200,7 +201,9 @@ public final class RaftNode {
                 .setNodeId(nodeId)
                 .setThreadNamePrefix(THREADS)
                 .setTime(new KafkaThread(
-                        THREADS + "metadata-loader", new Progress(Trait.IDLE_WHEN_PARKED, Trait.LONG_STEPS), components))
+                        THREADS + "metadata-loader",
+                        new Progress(Trait.IDLE_WHEN_PARKED, Trait.LONG_STEPS),
+                        components))
                 .setFaultHandler(this::onLoadFault)
                 .setHighWaterMarkAccessor(client::highWatermark)
                 .build());

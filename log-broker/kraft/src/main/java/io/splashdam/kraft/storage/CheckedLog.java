@@ -70,7 +70,8 @@ final class CheckedLog implements RaftLog {
 
     @Override
     public void truncateTo(long offset) {
-        if (offset >= state.required().end().offset() || offset < highWatermark().offset()) {
+        if (offset >= state.required().end().offset()
+                || offset < highWatermark().offset()) {
             log.truncateTo(offset);
             return;
         }

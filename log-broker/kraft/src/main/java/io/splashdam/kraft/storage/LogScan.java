@@ -52,7 +52,8 @@ final class LogScan {
 
     LogScan(Path directory, VoterState state) throws IOException {
         this.state = state;
-        for (Map.Entry<OffsetAndEpoch, Path> each : BatchFile.snapshots(directory).entrySet()) {
+        for (Map.Entry<OffsetAndEpoch, Path> each :
+                BatchFile.snapshots(directory).entrySet()) {
             if (BatchFile.isSoundSnapshot(each.getValue(), each.getKey())) {
                 snapshot = each.getKey();
             } else {

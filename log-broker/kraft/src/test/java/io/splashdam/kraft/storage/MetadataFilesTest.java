@@ -158,7 +158,11 @@ class MetadataFilesTest {
             Files.writeString(file(LogFiles.name(0) + ending), "not the content of an index");
         }
         open();
-        assertThat(log.read(4, Isolation.UNCOMMITTED, 1).records.batchIterator().next().baseOffset())
+        assertThat(log.read(4, Isolation.UNCOMMITTED, 1)
+                        .records
+                        .batchIterator()
+                        .next()
+                        .baseOffset())
                 .isEqualTo(4);
     }
 
@@ -214,7 +218,8 @@ class MetadataFilesTest {
 
     private void readAll() {
         for (long offset = 0; offset < END.offset(); ) {
-            for (var batch : log.read(offset, Isolation.UNCOMMITTED, 200).records.batches()) {
+            for (var batch :
+                    log.read(offset, Isolation.UNCOMMITTED, 200).records.batches()) {
                 offset = batch.nextOffset();
             }
         }

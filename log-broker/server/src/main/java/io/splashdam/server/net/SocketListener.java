@@ -1,10 +1,5 @@
 package io.splashdam.server.net;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import io.splashdam.broker.supervision.Progress;
-import io.splashdam.broker.supervision.Progress.Trait;
-import io.splashdam.broker.supervision.Supervised;
-import java.util.List;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -16,9 +11,14 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
+import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.broker.supervision.Supervised;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -122,7 +122,8 @@ public final class SocketListener implements Supervised, AutoCloseable {
             throws IOException {
         InetSocketAddress at = host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
         if (at.isUnresolved()) {
-            throw new IOException("cannot listen on " + host + ":" + port + ": the host name is not known; correct it, or use an IP address");
+            throw new IOException("cannot listen on " + host + ":" + port
+                    + ": the host name is not known; correct it, or use an IP address");
         }
         return new SocketListener(at, settings, limits, handler, hasEpoll);
     }

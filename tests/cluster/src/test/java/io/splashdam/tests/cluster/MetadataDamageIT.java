@@ -104,8 +104,14 @@ class MetadataDamageIT extends ClusterFixture {
         cluster.start();
 
         cluster.create(new NewTopic("latest", 1, (short) 1));
-        Path time = cluster.node(1).data().resolve("set-aside").toFile().listFiles()[0].toPath();
-        assertThat(output("restore-log --topic latest " + time.resolve("latest-0"))).contains("restored 1 record");
+        Path time = cluster.node(1)
+                .data()
+                .resolve("set-aside")
+                .toFile()
+                .listFiles()[0]
+                .toPath();
+        assertThat(output("restore-log --topic latest " + time.resolve("latest-0")))
+                .contains("restored 1 record");
         assertHasRecord("latest");
     }
 
@@ -118,7 +124,9 @@ class MetadataDamageIT extends ClusterFixture {
 
     private CommandRun rebuild(int node, String... options) {
         return CommandRun.of(Stream.concat(
-                        Stream.of("rebuild-quorum", "--data=" + cluster.node(node).data()), Stream.of(options))
+                        Stream.of(
+                                "rebuild-quorum", "--data=" + cluster.node(node).data()),
+                        Stream.of(options))
                 .toArray(String[]::new));
     }
 

@@ -208,7 +208,12 @@ public final class LogDirectory implements AutoCloseable {
         if (isRecovered) {
             throw new IllegalStateException("Expected one recovery of " + disk + ", but it has been recovered");
         }
-        Recovery recovery = new Recovery(services, durabilitySteps, lastRun(), clock.millis(), new Recovery.Unassigned(isObsolete, reasons, removal));
+        Recovery recovery = new Recovery(
+                services,
+                durabilitySteps,
+                lastRun(),
+                clock.millis(),
+                new Recovery.Unassigned(isObsolete, reasons, removal));
         RecoveryReport report = recovery.run(expected);
         String doubt = lastRun().doubt();
         lastRun = null;
@@ -253,7 +258,15 @@ public final class LogDirectory implements AutoCloseable {
         Segment first =
                 Segment.empty(services.files(), services.directoryOf(id), 0, clock.millis(), services.jitterMs(config));
         PartitionLog created = new PartitionLog(
-                id, config, services, new Segment[] {first}, LogEnd.atStartOf(first), 0, LeaderEpochs.NONE, 0, List.of());
+                id,
+                config,
+                services,
+                new Segment[] {first},
+                LogEnd.atStartOf(first),
+                0,
+                LeaderEpochs.NONE,
+                0,
+                List.of());
         checkpointer.created(created);
         logs.put(key, created);
         return created;

@@ -88,7 +88,8 @@ public final class FileDisk implements Disk {
         String[] names = at(directory).toFile().list();
         if (names == null) {
             if (Files.isDirectory(at(directory))) {
-                throw new IOException("Expected to list " + at(directory) + ", but it cannot be read: check its permissions and the disk");
+                throw new IOException("Expected to list " + at(directory)
+                        + ", but it cannot be read: check its permissions and the disk");
             }
             return List.of();
         }

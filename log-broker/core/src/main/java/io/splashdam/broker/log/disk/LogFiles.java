@@ -49,7 +49,8 @@ public final class LogFiles {
         try (DiskFile file = disk.openBriefly(path)) {
             long size = file.size();
             if (size > Integer.MAX_VALUE - 8) {
-                throw new CorruptLogException(path, 0, "expected a small file, but it has " + size + " bytes: restore it from a backup");
+                throw new CorruptLogException(
+                        path, 0, "expected a small file, but it has " + size + " bytes: restore it from a backup");
             }
             ByteBuffer bytes = ByteBuffer.allocate((int) size);
             file.readFully(0, bytes);

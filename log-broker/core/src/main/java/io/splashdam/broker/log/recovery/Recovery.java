@@ -69,11 +69,7 @@ public final class Recovery {
 
     /** Prepares {@link #run}. */
     public Recovery(
-            LogServices services,
-            DurabilitySteps durabilitySteps,
-            LastRun lastRun,
-            long nowMs,
-            Unassigned unassigned) {
+            LogServices services, DurabilitySteps durabilitySteps, LastRun lastRun, long nowMs, Unassigned unassigned) {
         this.services = services;
         this.disk = services.disk();
         this.durabilitySteps = durabilitySteps;
@@ -135,8 +131,11 @@ public final class Recovery {
             JournalScan.ScannedEntry each = found.get(i);
             if (each.sequence() != sequence + 1) {
                 lastLost = each.sequence() - 1;
-                gap = damageAt(each, 0, "expected entry " + lastLost + " before this position, which had been forced"
-                        + " to the disk, but it is missing or damaged");
+                gap = damageAt(
+                        each,
+                        0,
+                        "expected entry " + lastLost + " before this position, which had been forced"
+                                + " to the disk, but it is missing or damaged");
                 if (!services.toleratesDamage()) {
                     throw gap;
                 }
@@ -166,7 +165,10 @@ public final class Recovery {
      * @param unconfirmed the logs that are continued are removed from this set
      */
     private boolean apply(
-            JournalEntry entry, JournalScan.ScannedEntry scanned, boolean isSureToBeForced, Set<LogRecovery> unconfirmed)
+            JournalEntry entry,
+            JournalScan.ScannedEntry scanned,
+            boolean isSureToBeForced,
+            Set<LogRecovery> unconfirmed)
             throws IOException {
         List<JournalEntry.Part> needed = new ArrayList<>();
         for (JournalEntry.Part part : entry.parts()) {
@@ -181,10 +183,16 @@ public final class Recovery {
             LogRecovery recovery = recoveryOf(part);
             ByteBuffer batches = batchesOf(entry, part);
             if (batches == null) {
-                recovery.skip(part, damageAt(scanned, part.baseOffset(), "entry " + entry.sequence() + " refers to offsets "
-                        + part.baseOffset() + " to " + (part.nextOffset() - 1) + " of partition " + part.partition()
-                        + " of topic id " + part.topicId()
-                        + ", which had been forced to the disk, but are missing or damaged"));
+                recovery.skip(
+                        part,
+                        damageAt(
+                                scanned,
+                                part.baseOffset(),
+                                "entry " + entry.sequence() + " refers to offsets "
+                                        + part.baseOffset() + " to " + (part.nextOffset() - 1) + " of partition "
+                                        + part.partition()
+                                        + " of topic id " + part.topicId()
+                                        + ", which had been forced to the disk, but are missing or damaged"));
             } else if (isSureToBeForced && !part.isInline()) {
                 recovery.accept(part, batches);
             } else {

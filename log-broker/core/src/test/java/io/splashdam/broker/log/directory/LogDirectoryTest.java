@@ -187,7 +187,9 @@ class LogDirectoryTest {
         String name = "n".repeat(TopicNames.MAX_LENGTH);
         try (LogDirectory directory = recovered(new FileDisk(root), FSYNC)) {
             for (int partition = 0; partition < 2; partition++) {
-                directory.delete(directory.create(new TopicIdPartition(new UUID(3, 4), name, partition), FSYNC), LogRemoval.Reason.TOPIC_DELETED);
+                directory.delete(
+                        directory.create(new TopicIdPartition(new UUID(3, 4), name, partition), FSYNC),
+                        LogRemoval.Reason.TOPIC_DELETED);
             }
             assertThat(root.resolve("logs")).isDirectoryNotContaining("glob:**/n*");
         }

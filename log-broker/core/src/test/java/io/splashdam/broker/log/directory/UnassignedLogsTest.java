@@ -83,9 +83,6 @@ class UnassignedLogsTest {
 
     private LogDirectory open() throws IOException {
         return LogDirectory.open(
-                new FileDisk(path),
-                new LogDirectoryConfig(1, 1 << 20).inCluster("cluster"),
-                () -> now,
-                new Random(1));
+                new FileDisk(path), new LogDirectoryConfig(1, 1 << 20).inCluster("cluster"), () -> now, new Random(1));
     }
 }

@@ -2,12 +2,12 @@ package io.splashdam.broker.simulation.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
-import java.nio.ByteBuffer;
-import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.segment.AsideFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,8 @@ class RepairTest {
 
     private static List<String> asideFilesOf(Script script, int broker) throws IOException {
         return AsideFiles.list(
-                script.cluster.machine(broker).disk(), script.replica(broker).log().directory());
+                script.cluster.machine(broker).disk(),
+                script.replica(broker).log().directory());
     }
 
     private static void assertHeals(Script script) throws IOException {
@@ -55,15 +56,18 @@ class RepairTest {
             Script script = written(List.of(1, 2), 2, Map.of("cleanup.policy", policy));
             flipLastBit(script, 1, 1);
             flipLastBit(script, 2, 2);
-            damageOf(script, 1).report(script.replica(1).log().segments().all()[1].baseOffset(), "test");
-            script.cluster.await("broker 2 finds its damage", () -> !damageOf(script, 2).isSound());
+            damageOf(script, 1)
+                    .report(script.replica(1).log().segments().all()[1].baseOffset(), "test");
+            script.cluster.await(
+                    "broker 2 finds its damage", () -> !damageOf(script, 2).isSound());
             assertHeals(script);
         }
     }
 
     private static void flipLastBit(Script script, int broker, int segment) throws IOException {
         Disk disk = script.cluster.machine(broker).disk();
-        String path = script.replica(broker).log().segments().all()[segment].file().path();
+        String path =
+                script.replica(broker).log().segments().all()[segment].file().path();
         ByteBuffer bytes = LogFiles.read(disk, path);
         LogFiles.writeAt(disk, path, 0, bytes.put(bytes.limit() - 1, (byte) 1), true);
     }
@@ -129,7 +133,8 @@ class RepairTest {
             machine.disk().crashAfter(Long.MAX_VALUE / 2);
             script.start(1);
 
-            assertThat(script.replica(1).endOffset() == KEYS.length || !asideFilesOf(script, 1).isEmpty())
+            assertThat(script.replica(1).endOffset() == KEYS.length
+                            || !asideFilesOf(script, 1).isEmpty())
                     .isTrue();
             assertHeals(script);
         }

@@ -1,6 +1,5 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.follower.LeaderConnection.Diverged;
 import io.splashdam.broker.follower.LeaderConnection.Fetched;
@@ -9,6 +8,7 @@ import io.splashdam.broker.follower.LeaderConnection.Position;
 import io.splashdam.broker.follower.LeaderConnection.Records;
 import io.splashdam.broker.follower.LeaderConnection.Refused;
 import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.partition.FetchCheck;
 import io.splashdam.broker.partition.IsolationLevel;
 import io.splashdam.broker.partition.Partition;
@@ -120,7 +120,8 @@ final class ServedFetch implements ProgressListener {
                 : check.error();
         try {
             return error.isNone()
-                    ? new Records(batches(partition, position.offset()), partition.highWatermark(), partition.startOffset())
+                    ? new Records(
+                            batches(partition, position.offset()), partition.highWatermark(), partition.startOffset())
                     : new Refused(error);
         } catch (CorruptLogException e) {
             time.count("damage fetched", e.getMessage());
