@@ -18,7 +18,9 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the segments in the directory of a log that no broker has open, like a consumer with {@code read_committed}. */
+/**
+ * Reads the segments in the directory of a log that no broker has open, like a consumer with {@code read_committed}.
+ */
 final class StoredLog {
     private final List<Path> segments;
 

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connects a node to its cluster. Loaded with {@link ServiceLoader}, so that a single node needs none of the classes.
  *
- * <p>The methods that start a node block until the node has the cluster's current metadata. They wait for other nodes without a time limit.
- * They throw an {@link IOException} if the node cannot join; its message is a single line with the reason and a remedy.
+ * <p>The methods that start a node block until the node has the cluster's current metadata. They wait for other nodes
+ * without a time limit. They throw an {@link IOException} if the node cannot join; its message is a single line with
+ * the reason and a remedy.
  */
 public interface ControlPlaneFactory {
     /** The directory in which a node of a cluster keeps its metadata. A single node does not have it. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.ControlPlaneFactory.RebuildReport;
 import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.kraft.storage.MetadataFiles;
 import io.splashdam.kraft.storage.Rebuild;
@@ -72,6 +73,26 @@ class QuorumRepairIT {
             assertThat(cluster.directory(1).resolve("set-aside"))
                     .isDirectoryRecursivelyContaining("glob:**/forgotten-0/partition.metadata");
             assertThatThrownBy(() -> rebuild(cluster, 1, true)).hasMessageContaining("in use");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void rebuildLosesNothingIfASnapshotCoversTheDamage() throws Exception {
+        try (var cluster = new LocalCluster(root, 1, CRASHING)) {
+            cluster.start(1, Map.of("metadata.log.max.record.bytes.between.snapshots", "1"));
+            createTopic(cluster, "earlier", 1);
+            createTopic(cluster, "other", 1);
+            cluster.stop(1);
+            cluster.start(1);
+            createTopic(cluster, "later", 1);
+            cluster.stop(1);
+            damage(cluster, 1, "min.insync");
+
+            assertThat(rebuild(cluster, 1, true).unreadableRecords()).isZero();
+            assertThat(cluster.start(1, Map.of()).image().topics())
+                    .extracting(TopicImage::name)
+                    .contains("earlier", "other", "later");
         }
     }
 

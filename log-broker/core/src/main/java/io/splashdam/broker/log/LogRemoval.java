@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the directories of logs, and logs each removal. A log is only deleted for a known reason. Otherwise the metadata
- * may have lost it, so it is moved to {@code set-aside/TIME/} and deleted later. Thread-safe.
+ * Removes the directories of logs, and logs each removal. A log is only deleted for a known reason. Otherwise the
+ * metadata may have lost it, so it is moved to {@code set-aside/TIME/} and deleted later. Thread-safe.
  */
 public final class LogRemoval {
     /** The directory with the logs that were set aside. */

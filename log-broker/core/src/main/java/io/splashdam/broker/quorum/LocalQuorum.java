@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the metadata log of a single node. All entries are in one file, which has a copy. An entry is committed when it
- * is forced to both.
+ * Manages the metadata log of a single node. All entries are in one file, which has a copy. An entry is committed when
+ * it is forced to both.
  *
  * <pre>
  *   entry = length (4) · CRC-32C of the rest (4) · count (4) · count × ( length (4) · command )
@@ -63,7 +63,10 @@ public final class LocalQuorum implements MetadataQuorum {
                     && valid.slice(0, other.valid.limit()).equals(other.valid);
         }
 
-        /** Returns whether this has all committed entries. Files that begin differently are of an interrupted compaction. */
+        /**
+         * Returns whether this has all committed entries. Files that begin differently are of an interrupted
+         * compaction.
+         */
         boolean canRestore(Content other) {
             if (!isWhole() || !beginsWith(other)) {
                 return isWhole() && !other.beginsWith(this);

@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks other nodes until this node knows its cluster, and stores the result. Nothing is stored if the node is refused. */
+/**
+ * Asks other nodes until this node knows its cluster, and stores the result. Nothing is stored if the node is refused.
+ */
 public final class Discovery {
     private static final Logger log = LoggerFactory.getLogger(Discovery.class);
 
@@ -102,7 +104,10 @@ public final class Discovery {
                 && rejoining.isRequiredBy(peer.rebuild());
     }
 
-    /** A node from which the quorum was rebuilt may be its only voter, so its Raft client would not meet a second rebuild. */
+    /**
+     * A node from which the quorum was rebuilt may be its only voter, so its Raft client would not meet a second
+     * rebuild.
+     */
     private boolean isRebuiltAgain() throws JoinRefusedException {
         if (directory.metadata().rebuild() == null || !config.joinsAsVoter()) {
             return false;

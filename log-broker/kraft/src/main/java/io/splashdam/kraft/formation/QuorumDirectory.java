@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
  *              replaced/                 the previous log, after damage or a rebuild of the quorum
  * </pre>
  *
- * <p>Owned by the thread that starts or stops the node. Any thread may read the identity or call {@link #markRecovered}.
+ * <p>Owned by the thread that starts or stops the node. Any thread may read the identity or call {@link
+ * #markRecovered}.
  */
 public final class QuorumDirectory implements AutoCloseable {
     static final String ROOT = ControlPlaneFactory.DIRECTORY;
@@ -47,7 +48,9 @@ public final class QuorumDirectory implements AutoCloseable {
     private static final String COPY = IDENTITY + ".copy";
     private static final Logger log = LoggerFactory.getLogger(QuorumDirectory.class);
 
-    /** Kafka's log maps sparse index files into memory. On a full disk, any access to them can raise an InternalError. */
+    /**
+     * Kafka's log maps sparse index files into memory. On a full disk, any access to them can raise an InternalError.
+     */
     private static final long MIN_FREE_BYTES = 1 << 20;
 
     private final Disk disk;
@@ -81,7 +84,10 @@ public final class QuorumDirectory implements AutoCloseable {
         }
     }
 
-    /** Reads the identity, if there is one, and recovers the metadata. Fails if the directory is in use or belongs to another node. */
+    /**
+     * Reads the identity, if there is one, and recovers the metadata. Fails if the directory is in use or belongs to
+     * another node.
+     */
     public void load() throws IOException {
         requireFreeSpace(disk);
         if (disk.exists(IDENTITY) || disk.exists(COPY)) {
@@ -254,7 +260,9 @@ public final class QuorumDirectory implements AutoCloseable {
         });
     }
 
-    /** Deletes all files. Only for a broker that was refused at its first start, and has neither voted nor registered. */
+    /**
+     * Deletes all files. Only for a broker that was refused at its first start, and has neither voted nor registered.
+     */
     public void discard() throws IOException {
         disk.deleteTree(ROOT);
     }

@@ -189,7 +189,9 @@ public final class QuorumRebuild {
         return identity.controllers().getOrDefault(identity.nodeId(), new Endpoint(listener, "localhost", 9192));
     }
 
-    /** Logs and clients may have leader epochs and producer ids from metadata that is lost. They must not be used again. */
+    /**
+     * Logs and clients may have leader epochs and producer ids from metadata that is lost. They must not be used again.
+     */
     private List<ApiMessageAndVersion> records(MetadataImage image, int gap) {
         var writer = new RecordListWriter();
         image.write(writer, new ImageWriterOptions.Builder(image).build());

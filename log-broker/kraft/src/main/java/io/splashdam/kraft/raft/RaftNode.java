@@ -60,7 +60,9 @@ import org.apache.kafka.server.util.KafkaScheduler;
 import org.apache.kafka.server.util.timer.SystemTimer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs Kafka's Raft client as a voter or an observer, replays its log, and writes snapshots. Thread-safe once started. */
+/**
+ * Runs Kafka's Raft client as a voter or an observer, replays its log, and writes snapshots. Thread-safe once started.
+ */
 public final class RaftNode {
     private static final String THREADS = "splashdam-raft-";
 
@@ -212,7 +214,9 @@ public final class RaftNode {
         client.register(loader);
     }
 
-    /** The loader skips a record that it cannot replay. Its later images are wrong, and must be neither used nor stored. */
+    /**
+     * The loader skips a record that it cannot replay. Its later images are wrong, and must be neither used nor stored.
+     */
     private RuntimeException onLoadFault(String message, @Nullable Throwable cause) {
         snapshotsDisabled.set(message);
         image.freeze();
@@ -241,7 +245,9 @@ public final class RaftNode {
         }
     }
 
-    /** Limits the rate of polls. An observer whose leader is gone never blocks in them, and would occupy a whole core. */
+    /**
+     * Limits the rate of polls. An observer whose leader is gone never blocks in them, and would occupy a whole core.
+     */
     private void pollRound() {
         long startNs = System.nanoTime();
         for (int i = 0; i < POLLS_PER_ROUND && client.isRunning(); i++) {

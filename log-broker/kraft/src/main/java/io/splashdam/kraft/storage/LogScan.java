@@ -109,7 +109,9 @@ final class LogScan {
                 : epoch == lastEpoch() || epochs.isEmpty();
     }
 
-    /** No other batch confirms the epoch of a leader that has written only one. Kafka's list is the only other source. */
+    /**
+     * No other batch confirms the epoch of a leader that has written only one. Kafka's list is the only other source.
+     */
     private boolean isLastEpochDisputed(int nextEpoch) {
         if (!epochs.containsKey(lastBaseOffset)) {
             return false;

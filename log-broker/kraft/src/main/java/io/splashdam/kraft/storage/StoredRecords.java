@@ -11,8 +11,8 @@ import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 
 /**
- * Reads the metadata records in the files of a node without a Raft client, up to the first batch whose checksum does not
- * match. Used once, by one thread.
+ * Reads the metadata records in the files of a node without a Raft client, up to the first batch whose checksum does
+ * not match. Used once, by one thread.
  */
 public final class StoredRecords {
     private final Path directory;
