@@ -45,7 +45,7 @@ public final class SimulatedReplication {
                     throw new AssertionError("Expected no log to fail", directory.failure());
                 },
                 new StateChangeLog((changes, metadataOffset) -> {}));
-        stepAside = new StepAside(broker.partitions(), broker.image().get(), ports.aside(), ports.scheduler());
+        stepAside = new StepAside(broker.partitions(), broker.image().get(), ports.aside(), ports.asideScheduler());
         replication = new Replication(
                 storage, broker.image().get(), ports.controller(), stepAside, ports.peers(), ports.scheduler(), listeners);
         clock = new ExpiryClock(broker.clock(), ports.scheduler()::nowMs, false);
@@ -55,7 +55,7 @@ public final class SimulatedReplication {
     }
 
     /** Holds the simulated parts. */
-    public record Ports(IsrChannel controller, AsideChannel aside, Peers peers, Scheduler scheduler, Consumer<ClusterImage> publisher) {}
+    public record Ports(IsrChannel controller, AsideChannel aside, Peers peers, Scheduler scheduler, Scheduler asideScheduler, Consumer<ClusterImage> publisher) {}
 
     public void onImage(ClusterImage image) throws IOException {
         replication.onImage(image);

@@ -24,6 +24,7 @@ public final class SimulatedDisk implements Disk {
     private SimulatedDirectory root = new SimulatedDirectory();
     private long operationsToCrash = Long.MAX_VALUE;
     private boolean isDown;
+    private boolean isHanging;
     private boolean allowsDirect;
     private int writeFailurePerMille;
     private int forceFailurePerMille;
@@ -82,6 +83,11 @@ public final class SimulatedDisk implements Disk {
         return failedForces;
     }
 
+    /** Sets whether the disk hangs. No step may force anything then, because that step would never return. */
+    public void setHanging(boolean hangs) {
+        isHanging = hangs;
+    }
+
     /** Restarts the disk after a power loss. */
     public void losePower() {
         root.crash(random);
@@ -92,6 +98,7 @@ public final class SimulatedDisk implements Disk {
     public void restart() {
         operationsToCrash = Long.MAX_VALUE;
         isDown = false;
+        isHanging = false;
         failSometimes(0, 0);
         surpriseSometimes(0);
         meanwhile = () -> {};
@@ -139,6 +146,12 @@ public final class SimulatedDisk implements Disk {
     public void flip(String path, int position, int mask) {
         SimulatedFile file = (SimulatedFile) node(path);
         file.damage(position, new byte[] {(byte) (file.content().get(position) ^ mask)});
+    }
+
+    private void requireNotHanging() {
+        if (isHanging) {
+            throw new AssertionError("Expected this step not to wait for a disk that hangs");
+        }
     }
 
     private void operate() {
@@ -272,6 +285,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public void forceDirectory(String path) throws IOException {
+        requireNotHanging();
         operate();
         SimulatedDirectory directory = requireDirectory(path);
         if (happens(forceFailurePerMille)) {
@@ -364,6 +378,7 @@ public final class SimulatedDisk implements Disk {
 
         @Override
         public void force() throws IOException {
+            requireNotHanging();
             operate();
             surprise(path);
             if (happens(forceFailurePerMille)) {

@@ -111,8 +111,8 @@ public final class Recovery {
         String directory = services.directoryOf(id);
         UUID owner = PartitionMetadata.read(disk, directory);
         if (!id.topicId().equals(owner)) {
-            // A log is only in the checkpoint while it has the directory, so another topic id there is damage.
-            if (lastRun.checkpointOf(key) != null) {
+            // A log is only in the checkpoint while it has the directory, so an almost equal topic id there is damage.
+            if (lastRun.checkpointOf(key) != null && (owner == null || isAlmostEqual(owner, id.topicId()))) {
                 disk.delete(directory + '/' + PartitionMetadata.FILE);
             } else {
                 unassigned.remove(directory, owner);
@@ -120,6 +120,12 @@ public final class Recovery {
             PartitionMetadata.requireOwned(disk, directory, id);
         }
         recoveries.put(key, new LogRecovery(id, config, services, durabilitySteps, lastRun, nowMs));
+    }
+
+    private static boolean isAlmostEqual(UUID one, UUID other) {
+        return Long.bitCount(one.getMostSignificantBits() ^ other.getMostSignificantBits())
+                        + Long.bitCount(one.getLeastSignificantBits() ^ other.getLeastSignificantBits())
+                <= Byte.SIZE;
     }
 
     private void replay(JournalScan journal) throws IOException {

@@ -37,7 +37,7 @@ public final class LogFixture {
         this(disk, config, SMALL);
     }
 
-    LogFixture(Disk disk, LogConfig config, LogDirectoryConfig directoryConfig) throws IOException {
+    public LogFixture(Disk disk, LogConfig config, LogDirectoryConfig directoryConfig) throws IOException {
         this.disk = disk;
         directory = LogDirectory.open(disk, directoryConfig, () -> Instant.ofEpochMilli(1_000_000), new Random(1));
         try {

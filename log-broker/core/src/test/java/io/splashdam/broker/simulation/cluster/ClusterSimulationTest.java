@@ -27,6 +27,7 @@ class ClusterSimulationTest {
                 "replica moved",
                 "crash within a step",
                 "healed",
+                "disk hangs",
                 "producer replaced",
                 "stable offset checked",
                 "transaction checked")) {

@@ -83,6 +83,18 @@ class DamageHistoriesTest {
     }
 
     @Test
+    void aLeaderWhoseDiskHangsHandsOverWithoutUsingIt() throws IOException {
+        Script script = script(Map.of());
+        script.cluster.machine(1).hangDisk(5_000);
+
+        script.awaitLeader(2);
+        script.commit(KEYS);
+
+        assertThat(script.cluster.machine(1).process().isDiskHanging()).isTrue();
+        assertNothingLost(script);
+    }
+
+    @Test
     void batchesAreKeptIfTheirEntryHasVanished() throws IOException {
         Script script = script(Map.of());
         script.commit(KEYS);

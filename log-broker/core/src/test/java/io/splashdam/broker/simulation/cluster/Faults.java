@@ -32,6 +32,7 @@ final class Faults {
                 this::shutDown,
                 this::stayAway,
                 this::pause,
+                machine -> machine.hangDisk(durationMs()),
                 this::cutLink,
                 machine -> partitionNetwork(),
                 this::delayMetadata,

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Simulates the machine of a broker: its disk, its wall clock, and the processes that run on it one after the other. */
 final class Machine {
+    private static final int STALL_TIMEOUT_MS = 500;
+
     final int id;
 
     private final Cluster cluster;
@@ -105,7 +107,7 @@ final class Machine {
     /** Passes an image to the broker after a delay. It is skipped if a newer one arrives first. */
     void deliver(ClusterImage image) {
         if (isRunning() && isNew(image) && cluster.network.isConnected(time.anyOf(cluster.controllers.hosts()), id)) {
-            process.after(metadataLagMs + time.between(1, 30), () -> apply(image));
+            process.after(metadataLagMs + time.between(1, 30), process.onDisk(() -> apply(image)));
         }
     }
 
@@ -184,7 +186,7 @@ final class Machine {
 
     /** Shuts down cleanly, with or without the consent of the controller. */
     void shutDown(Runnable then) {
-        Timeline.Step close = () -> {
+        Timeline.Step close = process.onDisk(() -> {
             broker.close();
             cleanEpoch = broker.directory.isClosedCleanly() ? session.brokerEpoch() : Controllers.NO_EPOCH;
             isAllForced = true;
@@ -193,11 +195,33 @@ final class Machine {
             broker = null;
             disk.losePower();
             then.run();
-        };
+        });
         if (broker != null) {
             process.after(0, () -> session.shutDown(() -> process.after(0, close)));
             process.after(1_000, close);
         }
+    }
+
+    /** Lets the disk hang. The broker steps aside when its supervisor would notice that, and gets no metadata meanwhile. */
+    void hangDisk(int durationMs) {
+        SimulatedBroker hindered = broker;
+        if (hindered == null || process.isDiskHanging()) {
+            return;
+        }
+        time.count("disk hangs", id);
+        setHanging(true);
+        process.after(Math.min(durationMs, STALL_TIMEOUT_MS), () -> {
+            Runnable end = durationMs > STALL_TIMEOUT_MS ? hindered.replication.stepAside(false) : () -> {};
+            process.after(Math.max(0, durationMs - STALL_TIMEOUT_MS), () -> {
+                setHanging(false);
+                end.run();
+            });
+        });
+    }
+
+    private void setHanging(boolean hangs) {
+        disk.setHanging(hangs);
+        process.setDiskHanging(hangs);
     }
 
     /** Tells the checks that the disk has a storage fault, or has healed. The broker does not learn of it. */

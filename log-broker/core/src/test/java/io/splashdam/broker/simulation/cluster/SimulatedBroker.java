@@ -76,10 +76,10 @@ final class SimulatedBroker {
                 directory,
                 components,
                 coordinators,
-                new SimulatedReplication.Ports(controller, machine.session(), peers, process, next -> image = next));
-        process.every(500, ring::stepCheckpoint);
-        process.every(1_000, replication::applyRetention);
-        process.every(300, new SimulatedCleaner(time, this, replication)::step);
+                new SimulatedReplication.Ports(controller, machine.session(), peers, process.onDisk(), process, next -> image = next));
+        process.every(500, process.onDisk(ring::stepCheckpoint));
+        process.every(1_000, process.onDisk(replication::applyRetention));
+        process.every(300, process.onDisk(new SimulatedCleaner(time, this, replication)::step));
     }
 
     static LogDirectoryConfig directoryConfig(int id, Timeline time) {
@@ -100,11 +100,11 @@ final class SimulatedBroker {
         RingUsage usage = ring.usage();
         if (!isFlushScheduled && (usage.bytes() > 0 || usage.flushQueueGroups() > 0)) {
             isFlushScheduled = true;
-            process.after(time.between(0, 2), ring::stepAppend);
-            process.after(time.between(2, time.oneIn(30) ? 150 : 8), () -> {
+            process.after(time.between(0, 2), process.onDisk(ring::stepAppend));
+            process.after(time.between(2, time.oneIn(30) ? 150 : 8), process.onDisk(() -> {
                 isFlushScheduled = false;
                 ring.stepFlush();
-            });
+            }));
         }
     }
 
@@ -125,7 +125,7 @@ final class SimulatedBroker {
                 time.count("records deleted", leader + " below " + offset);
             }
         });
-        process.after(time.between(0, 50), () -> directory.persistStartOffsets(List.of(leader.log())));
+        process.after(time.between(0, 50), process.onDisk(() -> directory.persistStartOffsets(List.of(leader.log()))));
     }
 
     void close() throws IOException {

@@ -75,7 +75,7 @@ final class SimulatedCleaner {
             throw e;
         }
         if (isCleaning) {
-            broker.process.after(cleaning.isWaiting() ? 100 : time.between(0, 20), () -> proceed(partition, cleaning));
+            broker.process.after(cleaning.isWaiting() ? 100 : time.between(0, 20), broker.process.onDisk(() -> proceed(partition, cleaning)));
         } else {
             broker.directory.cleaner().finished(cleaning);
             time.count("cleaning", partition + " on " + broker.process.host() + " to " + cleaning.end());

@@ -10,6 +10,7 @@ public final class SimulatedProcess implements Scheduler {
     private final int host;
     private UnaryOperator<Timeline.Step> wrapper = step -> step;
     private long pausedUntilMs;
+    private boolean isDiskHanging;
     private boolean isAlive = true;
 
     SimulatedProcess(Timeline time, int host) {
@@ -34,7 +35,11 @@ public final class SimulatedProcess implements Scheduler {
     /** Runs a task a little late, as a busy thread does. */
     @Override
     public void schedule(long delayMs, Runnable task) {
-        after(delayMs + time.between(0, time.oneIn(10) ? 100 : 2), task::run);
+        after(lateMs(delayMs), task::run);
+    }
+
+    private long lateMs(long delayMs) {
+        return delayMs + time.between(0, time.oneIn(10) ? 100 : 2);
     }
 
     public void after(long delayMs, Timeline.Step step) {
@@ -47,6 +52,40 @@ public final class SimulatedProcess implements Scheduler {
             every(intervalMs, step);
             step.run();
         });
+    }
+
+    /** Returns a step that waits while the disk hangs, as the thread that runs it would. */
+    Timeline.Step onDisk(Timeline.Step step) {
+        return () -> {
+            if (isDiskHanging) {
+                after(time.between(50, 150), onDisk(step));
+            } else {
+                step.run();
+            }
+        };
+    }
+
+    /** Returns a scheduler whose tasks wait while the disk hangs. */
+    Scheduler onDisk() {
+        return new Scheduler() {
+            @Override
+            public long nowMs() {
+                return time.nowMs();
+            }
+
+            @Override
+            public void schedule(long delayMs, Runnable task) {
+                after(lateMs(delayMs), onDisk(task::run));
+            }
+        };
+    }
+
+    void setDiskHanging(boolean hangs) {
+        isDiskHanging = hangs;
+    }
+
+    boolean isDiskHanging() {
+        return isDiskHanging;
     }
 
     void run(Timeline.Step step) throws IOException {
