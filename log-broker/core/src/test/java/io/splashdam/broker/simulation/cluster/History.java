@@ -93,9 +93,9 @@ final class History {
         partitions.values().forEach(each -> each.onFailure(broker, failure));
     }
 
-    /** Notes that a broker may have lost flushed records to a storage fault. */
+    /** Notes that a broker need not recover its flushed records, because of a storage fault. It must still know of the loss. */
     void onDamage(int broker) {
-        partitions.values().forEach(each -> each.onFailure(broker, Machine.Failure.DISK_LOSS));
+        partitions.values().forEach(each -> each.durableEnds.remove(broker));
     }
 
     /** Returns whether a log in this directory may have {@code durability=os}. */

@@ -67,6 +67,10 @@ final class Machine {
         if (disk.uninterrupted(this::isJournalInDoubt)) {
             time.count("journal in doubt", id);
             cleanEpoch = Controllers.NO_EPOCH;
+            if (isDamaged) {
+                // Like a broker without its disk, it loses records if the controller has no other one to elect.
+                cluster.history.onFailure(id, Failure.DISK_LOSS, List.of());
+            }
         }
         claimsAllRecords = cleanEpoch != Controllers.NO_EPOCH;
         session = cluster.controllers.register(process, cleanEpoch);
