@@ -2,6 +2,10 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.broker.log.journal.CheckpointEntry;
+import io.splashdam.broker.log.segment.Digests;
 import io.splashdam.app.CommandRun;
 import io.splashdam.shell.Json;
 import io.splashdam.tests.cluster.NodeProcess.Roles;
@@ -37,7 +41,12 @@ class InspectionIT extends ClusterFixture {
         }
         assertThat(output("verify-replicas")).contains("3 offsets", "no difference");
 
+        cluster.node(3).stop();
         changeSecondOfThreeBatches(cluster.node(3).directoryOf(new TopicPartition("orders", 0)));
+        forgetDigests(cluster.node(3).data());
+        cluster.node(3).launch();
+        cluster.node(3).awaitReady();
+        cluster.awaitSettled();
 
         CommandRun different = run("verify-replicas --continuous --topic ord.*");
         assertThat(different.err()).contains("orders-0 differs at offset 1: broker 3 has checksum");
@@ -63,6 +72,16 @@ class InspectionIT extends ClusterFixture {
         crc.update(bytes, size + CRC_POSITION + Integer.BYTES, size - CRC_POSITION - Integer.BYTES);
         ByteBuffer.wrap(bytes).putInt(size + CRC_POSITION, (int) crc.getValue());
         Files.write(segment, bytes, StandardOpenOption.WRITE);
+    }
+
+    /** The broker would otherwise notice the change and repair it. */
+    private static void forgetDigests(Path data) throws IOException {
+        var disk = new FileDisk(data);
+        CheckpointFile file = CheckpointFile.read(disk);
+        List<CheckpointEntry> entries = file.entries().stream()
+                .map(old -> new CheckpointEntry(old.topicId(), old.partition(), old.sequence(), old.offset(), old.startOffset(), old.segmentBase(), old.position(), Digests.NONE, old.isOs()))
+                .toList();
+        new CheckpointFile(file.isClean(), file.generation(), file.covered(), entries).write(disk);
     }
 
     @Test

@@ -5,6 +5,7 @@
  * <pre>
  *   Segments    the segments of one log, the oldest first
  *   LogReader   finds records by offset or timestamp in them, and returns the batches as a LogSlice
+ *   Digests     protect the headers of batches; a CheckedScanner and a LogSlice return only what matches them
  * </pre>
  *
  * <p>The append thread writes to the last segment, and the cleaner thread replaces older ones. Any thread may read.
