@@ -1,5 +1,6 @@
 package io.splashdam.kraft.formation;
 
+import io.splashdam.broker.log.journal.JournalFiles;
 import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
@@ -102,12 +103,18 @@ public final class QuorumDirectory implements AutoCloseable {
         }
         if (!identity.isMember()) {
             requireNoOtherData();
-        } else if (disk.exists(RECOVERED) && !disk.exists(CheckpointFile.PATH)) {
-            // With its old directory id, the broker could be elected with empty logs, and the others would follow it.
+        } else if (disk.exists(RECOVERED) && !disk.exists(CheckpointFile.PATH) && !hasLogsAndJournal()) {
+            // Recovery could take the directory for a new one. With its old directory id, the broker
+            // could then be elected with empty logs, and the others would follow it.
             throw lost("the file " + CheckpointFile.PATH);
         } else {
             metadata.recover();
         }
+    }
+
+    /** Recovery then notices that the checkpoint is missing, and has the replicas copied again. */
+    private boolean hasLogsAndJournal() throws IOException {
+        return !disk.list(LogFiles.LOGS).isEmpty() && !disk.list(JournalFiles.DIRECTORY).isEmpty();
     }
 
     static void requireFreeSpace(Disk disk) throws DirectoryUnusableException {
