@@ -27,7 +27,8 @@ public final class JournalScan {
     private final TreeMap<Long, ScannedEntry> validEntries = new TreeMap<>();
     private final List<Remnant> remnants = new ArrayList<>();
     private long newestSequence;
-    private int newestFile = -1;
+    private int newestFile;
+    private int newestEnd;
 
     /** Holds the place and size of an entry whose header is valid. */
     public record ScannedEntry(long sequence, JournalEntry.EntryPosition place, int bytes) {}
@@ -101,6 +102,7 @@ public final class JournalScan {
         if (entry.sequence() > newestSequence) {
             newestSequence = entry.sequence();
             newestFile = place.file();
+            newestEnd = at + entry.bytes();
         }
         if (entry.sequence() <= covered) {
             return JournalEntry.HEADER_BYTES;
@@ -123,8 +125,9 @@ public final class JournalScan {
                         + JournalFiles.path(each.place().file()) + " is torn or damaged";
             }
         }
-        // A file has its full size before it is used, and the next one is prepared when it has its first entry.
-        for (int index : List.of(Math.max(0, newestFile), (newestFile + 1) % config.journalFiles())) {
+        // A file has its full size before it is used. The next one is still being prepared while this one is almost empty.
+        boolean isFilling = newestEnd > Journal.fileBytes(config) / 2;
+        for (int index : List.of(newestFile, (newestFile + (isFilling ? 1 : 0)) % config.journalFiles())) {
             if (disk.size(JournalFiles.path(index)) < Journal.fileBytes(config)) {
                 return JournalFiles.path(index) + " is missing or incomplete";
             }
