@@ -1,15 +1,11 @@
 package io.splashdam.broker.log.recovery;
 
-import java.nio.file.FileSystemException;
 import java.util.Map;
 import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.segment.Digests;
 import io.splashdam.broker.log.segment.SegmentList;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.splashdam.broker.log.disk.DiskFile;
 import io.splashdam.broker.log.Durability;
-import io.splashdam.broker.log.LeaderEpochs;
 import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.LogServices;
 import io.splashdam.broker.log.PartitionLog;
@@ -46,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  * <p>If the process crashes before the next checkpoint, the next start does the same again.
  */
 final class LogRecovery {
-    private static final Logger logger = LoggerFactory.getLogger(LogRecovery.class);
     private static final int REWRITE_BYTES = 1 << 20;
 
     private final TopicIdPartition id;
@@ -57,8 +52,7 @@ final class LogRecovery {
     private final String directory;
     private final CheckpointEntry checkpoint;
     private final FoundDamage damage;
-    private final StoredSegments stored;
-    private final EpochRecovery epochRecovery;
+    private final DerivedFiles derivedFiles;
     private final boolean isClean;
     private final boolean isCacheIntact;
     private final long nowMs;
@@ -93,19 +87,19 @@ final class LogRecovery {
         this.nowMs = nowMs;
         LogDamage noted = new LogDamage(disk, directory);
         damage = new FoundDamage(services.toleratesDamage() ? noted : null);
-        stored = new StoredSegments(disk, directory, damage);
+        StoredSegments stored = new StoredSegments(disk, directory, damage);
         CheckpointEntry known = lastRun.checkpointOf(CheckpointEntry.Key.of(id));
         if (lastRun.checkpointDamage != null) {
             damage.addFatal(lastRun.checkpointDamage);
             known = stored.guessCheckpoint(CheckpointEntry.Key.of(id));
         }
         checkpoint = known == null ? CheckpointEntry.ofEmpty(id) : known;
-        epochRecovery = new EpochRecovery(services, directory, checkpoint);
+        derivedFiles = new DerivedFiles(services, stored, checkpoint, isClean, damage);
         startOffset = checkpoint.startOffset();
         endOffset = checkpoint.offset();
         segmentBase = checkpoint.segmentBase();
         position = checkpoint.position();
-        lastEpoch = epochRecovery.atCheckpoint();
+        lastEpoch = derivedFiles.epochAtCheckpoint();
         stored.describe(checkpoint).forEach((baseOffset, entry) -> segments.put(baseOffset, existing(entry)));
         finishSettingAside(noted);
         deleteBelowStart();
@@ -465,66 +459,7 @@ final class LogRecovery {
             all[i].setRolled(i + 1 < all.length);
         }
         LogEnd end = new LogEnd(endOffset, all[all.length - 1], position, digest);
-        if (!isClean) {
-            new ProducerSnapshots(disk, directory).deleteAfter(endOffset);
-        }
-        long start = Math.max(startOffset, all[0].baseOffset());
-        long abortsKnownTo = restoreAborts(all, end);
-        LeaderEpochs epochs = epochRecovery.restore(all, end, isClean, damage);
-        PartitionLog log =
-                new PartitionLog(id, config, services, all, end, start, epochs, abortsKnownTo, stored.listed().values());
-        CorruptLogException found = damage.lowest();
-        if (found != null) {
-            log.damage().report(found);
-        }
-        epochRecovery.markIfChanged(log.epochs(), isClean);
-        if (isClean) {
-            writeRebuiltFiles(log);
-        } else {
-            log.flusher().writeBeforeCheckpoint();
-            log.flusher().markNewNames();
-            log.flusher().force(end);
-        }
-        return log;
-    }
-
-    private static void writeRebuiltFiles(PartitionLog log) {
-        try {
-            log.flusher().writeBeforeCheckpoint();
-        } catch (FileSystemException e) {
-            // A full disk must not prevent the start. The next checkpoint of the log tries again.
-            logger.debug("Could not write the files of {}", log, e);
-        }
-    }
-
-    /**
-     * Removes the entries of the transaction indexes above the checkpoint, because their batches may be lost. Rebuilds
-     * the indexes if one is damaged. Returns the offset up to which they are complete.
-     */
-    private long restoreAborts(Segment[] all, LogEnd end) throws IOException {
-        long knownTo = Math.min(checkpoint.offset(), endOffset);
-        boolean isIntact = true;
-        for (Segment segment : all) {
-            long base = segment.baseOffset();
-            if (stored.hasAborts(base)) {
-                isIntact &= segment.transactions().verify(stored.abortsDigest(base), knownTo) || base >= knownTo;
-                segment.transactions().truncateTo(knownTo);
-                segment.transactions().drop();
-            }
-        }
-        if (isIntact) {
-            return knownTo;
-        }
-        logger.warn("Rebuilding the transaction indexes of {}: one is missing or damaged", directory);
-        for (Segment segment : all) {
-            segment.transactions().truncateTo(0);
-        }
-        try {
-            ProducerSnapshots.findAborts(all, end);
-        } catch (CorruptLogException e) {
-            damage.addFatal(e);
-        }
-        return endOffset;
+        return derivedFiles.open(id, config, all, end);
     }
 
     long rewrittenBytes() {

@@ -140,6 +140,10 @@ final class StoredSegments {
         }
     }
 
+    String directory() {
+        return directory;
+    }
+
     /** Returns the content of the list. */
     NavigableMap<Long, SegmentList.Entry> listed() {
         return listed;
