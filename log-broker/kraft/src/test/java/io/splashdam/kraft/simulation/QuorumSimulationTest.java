@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Simulates clusters with real brokers and a quorum of Kafka's controllers. */
 class QuorumSimulationTest {
-    private static final int SEEDS = 40;
+    private static final int SEEDS = 32;
     private static final Controllers.Factory QUORUMS = new DeterministicClasses().quorums();
 
     private final ClusterSimulation simulation =

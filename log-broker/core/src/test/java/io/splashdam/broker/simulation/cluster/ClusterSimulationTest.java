@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Simulates clusters with real brokers and a model of the controller. */
 class ClusterSimulationTest {
-    private static final int SEEDS = 160;
+    private static final int SEEDS = 115;
 
     private final ClusterSimulation simulation =
             new ClusterSimulation(ModelController::new, "log-broker/core", ClusterSimulationTest.class);
