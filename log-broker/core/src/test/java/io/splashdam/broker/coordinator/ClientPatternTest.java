@@ -62,7 +62,8 @@ class ClientPatternTest {
 
     @Test
     void sizeIsAnUpperBoundOfTheProgram() {
-        String[] tokens = "( ) ) (?: (?s) [ [^ ] - [:word:] \\Q \\E \\ \\d \\x{41} a b | * ? {9} {2,9} {9,} {".split(" ");
+        String[] tokens =
+                "( ) ) (?: (?s) [ [^ ] - [:word:] \\Q \\E \\ \\d \\x{41} a b | * ? {9} {2,9} {9,} {".split(" ");
         var random = new Random(1);
         for (int i = 0; i < 20_000; i++) {
             String regex =
@@ -81,7 +82,8 @@ class ClientPatternTest {
         String wide = "(.*a){600}";
 
         assertThat(ClientPattern.isAffordable(List.of(LIST, "a.*"), names)).isTrue();
-        assertThat(ClientPattern.isAffordable(List.of(wide), names.subList(0, 5))).isTrue();
+        assertThat(ClientPattern.isAffordable(List.of(wide), names.subList(0, 5)))
+                .isTrue();
         assertThat(ClientPattern.isAffordable(List.of(wide), names)).isFalse();
         assertThat(ClientPattern.isAffordable(Collections.nCopies(1_000, "a.*"), names))
                 .isFalse();

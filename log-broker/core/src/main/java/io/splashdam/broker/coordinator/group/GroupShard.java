@@ -1,8 +1,5 @@
 package io.splashdam.broker.coordinator.group;
 
-import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.limit.KeyedLedger;
-import io.splashdam.broker.coordinator.SchemaReader;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.GroupConfig;
@@ -14,6 +11,7 @@ import io.splashdam.broker.coordinator.DecisionBuilder;
 import io.splashdam.broker.coordinator.GroupListener;
 import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.PendingRequest;
+import io.splashdam.broker.coordinator.SchemaReader;
 import io.splashdam.broker.coordinator.TransactionWrite;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroupState;
@@ -46,9 +44,14 @@ import io.splashdam.broker.coordinator.group.offset.OffsetReader;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroupDescription;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
+import io.splashdam.broker.limit.KeyedLedger;
+import io.splashdam.broker.limit.Owner;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -96,8 +99,8 @@ public final class GroupShard implements CoordinatorShard {
         this.expiry = new OffsetExpiry(config, listener);
         this.consumers = new ConsumerGroups(
                 config, maxDecisionBytes, store, groups, classicRebalance, random, listener, images, memory.members());
-        this.streams =
-                new StreamsGroups(config.streams(), maxDecisionBytes, store, groups, random, listener, images, memory.members());
+        this.streams = new StreamsGroups(
+                config.streams(), maxDecisionBytes, store, groups, random, listener, images, memory.members());
     }
 
     // ---- the log
@@ -314,10 +317,11 @@ public final class GroupShard implements CoordinatorShard {
         }
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         List<ErrorCode> errors = new ArrayList<>(partitions.size());
+        Predicate<String> isSubscribed =
+                other != null ? other::isSubscribedTo : ConsumerSubscription.topicsOf(Objects.requireNonNull(group));
+        Map<String, Boolean> known = new HashMap<>();
         for (OffsetKey each : partitions) {
-            boolean isRead = other != null
-                    ? other.isSubscribedTo(each.topic())
-                    : group != null && group.size() > 0 && ConsumerSubscription.mayBeSubscribedTo(group, each.topic());
+            boolean isRead = known.computeIfAbsent(each.topic(), isSubscribed::test);
             errors.add(isRead ? ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC : ErrorCode.NONE);
             if (!isRead && store.offset(groupId, each.topic(), each.partition()) != null) {
                 decisionBuilder.append(OffsetCommitRecords.tombstone(groupId, each.topic(), each.partition()));

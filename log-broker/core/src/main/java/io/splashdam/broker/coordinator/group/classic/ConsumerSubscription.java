@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,19 +41,20 @@ public final class ConsumerSubscription {
     }
 
     /**
-     * Returns whether a member subscribes to the topic. Also returns true if a subscription is malformed. Groups of
-     * other protocol types, such as Kafka Connect, do not subscribe to topics.
+     * Returns a test of whether a member subscribes to a topic. It is true for all topics if a subscription is malformed.
+     * Groups of other protocol types, such as Kafka Connect, do not subscribe to topics.
      */
-    public static boolean mayBeSubscribedTo(ClassicGroup group, String topic) {
-        if (!group.isConsumerGroup()) {
-            return false;
-        }
-        for (ClassicMember classicMember : group.members()) {
-            Set<String> topics = topics(classicMember.metadata(group.protocolName()));
-            if (topics == null || topics.contains(topic)) {
-                return true;
+    public static Predicate<String> topicsOf(ClassicGroup group) {
+        Set<String> all = new HashSet<>();
+        if (group.isConsumerGroup()) {
+            for (ClassicMember classicMember : group.members()) {
+                Set<String> topics = topics(classicMember.metadata(group.protocolName()));
+                if (topics == null) {
+                    return topic -> true;
+                }
+                all.addAll(topics);
             }
         }
-        return false;
+        return all::contains;
     }
 }

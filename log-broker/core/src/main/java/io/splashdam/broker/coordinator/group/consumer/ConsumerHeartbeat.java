@@ -1,7 +1,5 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
-import java.util.Objects;
-import java.util.Set;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
@@ -12,6 +10,8 @@ import io.splashdam.broker.coordinator.group.consumer.ConsumerRebalance.Change;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;

@@ -1,7 +1,5 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
-import java.lang.ref.WeakReference;
-import java.util.List;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.ConsumerGroupConfig;
 import io.splashdam.broker.config.ConsumerGroupTimes;
@@ -10,6 +8,8 @@ import io.splashdam.broker.coordinator.GroupListener;
 import io.splashdam.broker.coordinator.assignor.Assignment;
 import io.splashdam.broker.coordinator.assignor.PartitionAssignor;
 import io.splashdam.broker.coordinator.group.consumer.ConsumerGroup.ResolvedRegex;
+import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;

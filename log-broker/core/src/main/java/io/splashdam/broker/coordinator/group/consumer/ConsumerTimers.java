@@ -1,13 +1,12 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
-import java.lang.ref.WeakReference;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.coordinator.group.classic.ClassicMember;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the state of a group with the consumer or streams protocol that is not stored in the log: the deadlines of its members on

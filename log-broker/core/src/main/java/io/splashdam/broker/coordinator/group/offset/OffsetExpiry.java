@@ -11,6 +11,7 @@ import io.splashdam.broker.coordinator.group.offset.GroupStore.StoredOffset;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * Deletes expired offsets, as defined by {@link OffsetRetention}, and empty groups without offsets. A check of all
@@ -77,12 +78,14 @@ public final class OffsetExpiry {
     }
 
     private void check(ClassicGroup group, GroupStore store, DecisionBuilder decisionBuilder) {
+        Predicate<String> isKept = OffsetRetention.keptTopics(group);
         String groupId = group.groupId();
         int kept = expire(
                 groupId,
                 store,
                 decisionBuilder,
-                (topic, offset) -> retention.isExpired(group, store, topic, offset, decisionBuilder.now()));
+                (topic, offset) ->
+                        !isKept.test(topic) && retention.isExpired(group, store, offset, decisionBuilder.now()));
         if (kept == 0 && group.isUnused() && store.group(groupId) != null) {
             decisionBuilder.append(GroupMetadataRecords.tombstone(groupId));
         }

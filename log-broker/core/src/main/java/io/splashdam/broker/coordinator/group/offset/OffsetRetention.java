@@ -8,6 +8,7 @@ import io.splashdam.broker.coordinator.group.classic.ConsumerSubscription;
 import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
 import io.splashdam.broker.coordinator.group.offset.GroupStore.Stored;
 import io.splashdam.broker.coordinator.group.offset.GroupStore.StoredOffset;
+import java.util.function.Predicate;
 
 /**
  * Decides when a committed offset expires (KIP-211).
@@ -43,15 +44,16 @@ final class OffsetRetention {
                 : committed.expireTimestampMs() - committed.commitTimestampMs();
     }
 
-    /** Returns whether an offset of a classic group has expired. */
-    boolean isExpired(ClassicGroup group, GroupStore store, String topic, StoredOffset offset, ClockReading now) {
+    /** Returns a test for the topics whose offsets do not expire in a classic group. */
+    static Predicate<String> keptTopics(ClassicGroup group) {
+        boolean isInUse = !group.isIn(ClassicGroupState.EMPTY)
+                && (!group.isIn(ClassicGroupState.STABLE) || !group.isConsumerGroup());
+        return isInUse ? topic -> true : ConsumerSubscription.topicsOf(group);
+    }
+
+    /** Returns whether an offset of a classic group has expired, if its topic is not among {@link #keptTopics}. */
+    boolean isExpired(ClassicGroup group, GroupStore store, StoredOffset offset, ClockReading now) {
         boolean isEmpty = group.isIn(ClassicGroupState.EMPTY);
-        if (!isEmpty && (!group.isIn(ClassicGroupState.STABLE) || !group.isConsumerGroup())) {
-            return false;
-        }
-        if (!isEmpty && ConsumerSubscription.mayBeSubscribedTo(group, topic)) {
-            return false;
-        }
         CommittedOffset committed = offset.offset();
         if (committed.expireTimestampMs() != CommittedOffset.NO_EXPIRY) {
             return now.nowMs() - offset.committedAtMs() >= lifetimeMs(committed);

@@ -40,6 +40,9 @@ record ConfiguredTopology(
     /** Limits the time and memory for an assignment. The tasks of a member must also fit into one batch. */
     static final int MAX_TASKS = 100_000;
 
+    /** The assignor compares all members for each task. */
+    private static final long MAX_TASKS_TIMES_MEMBERS = 20_000_000;
+
     private static final int MAX_NAMES_IN_STATUS = 3;
 
     /** Returns whether tasks can be assigned. */
@@ -132,6 +135,18 @@ record ConfiguredTopology(
         String first = names.stream().limit(MAX_NAMES_IN_STATUS).collect(Collectors.joining(", "));
         int more = names.size() - MAX_NAMES_IN_STATUS;
         return more > 0 ? first + " and " + more + " more" : first;
+    }
+
+    /** Returns the error for a group whose assignment would take too long, or null. */
+    @Nullable
+    GroupError checkSize(int members) {
+        long tasks = taskCounts.values().stream().mapToLong(count -> count).sum();
+        return tasks * members <= MAX_TASKS_TIMES_MEMBERS
+                ? null
+                : new GroupError(
+                        ErrorCode.GROUP_MAX_SIZE_REACHED,
+                        "A group with " + tasks + " tasks can have at most " + MAX_TASKS_TIMES_MEMBERS / tasks
+                                + " members. Run fewer stream threads.");
     }
 
     /** Returns the error for a member that reports a task which does not exist, or null. */

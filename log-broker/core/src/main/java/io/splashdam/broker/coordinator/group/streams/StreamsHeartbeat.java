@@ -84,6 +84,10 @@ public final class StreamsHeartbeat {
             return groupError;
         }
         updateMember();
+        groupError = configured.checkSize(draft.group().members().size());
+        if (groupError != null) {
+            return groupError;
+        }
         if (offered != null && !topology.equals(draft.group().topology())) {
             draft.append(StreamsGroupRecords.topology(groupId, topology));
         }
