@@ -2,9 +2,9 @@ package io.splashdam.kraft;
 
 import static io.splashdam.kraft.Requests.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import org.apache.kafka.common.message.CreateTopicsRequestData;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.access.SampleRequest;
 import io.splashdam.broker.access.SecurityFixtures;
@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -24,8 +25,10 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterPartitionRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -100,7 +103,11 @@ class ClusterAuthorizationIT {
     void userCannotBypassTheLimitOnTopicsOnThePortOfAController() throws IOException {
         SecurityFixtures.addAcls(cluster.broker(1), "ALLOW alice CREATE TOPIC direct");
         var request = new CreateTopicsRequestData();
-        request.topics().add(new CreateTopicsRequestData.CreatableTopic().setName("direct").setNumPartitions(1).setReplicationFactor((short) 1));
+        request.topics()
+                .add(new CreateTopicsRequestData.CreatableTopic()
+                        .setName("direct")
+                        .setNumPartitions(1)
+                        .setReplicationFactor((short) 1));
 
         try (Socket socket = logIn(cluster.controllerAddress(1), "alice")) {
             assertThat(errorsOf(exchange(socket, request, 7))).containsExactly(ErrorCode.POLICY_VIOLATION);
@@ -110,6 +117,16 @@ class ClusterAuthorizationIT {
     @Test
     void everyApiOfTheControllerRefusesAUserWithoutAcls() throws IOException {
         assertAllRefused(cluster.controllerAddress(1), api -> !api.name.matches("ApiVersions|Sasl.*"));
+    }
+
+    @Test
+    void controllerDoesNotDecodeALargeRequestThatItWillRefuse() throws IOException {
+        var topic = new AlterPartitionRequestData.TopicData()
+                .setPartitions(Collections.nCopies(10_000, new AlterPartitionRequestData.PartitionData()));
+        try (var socket = logIn(cluster.controllerAddress(1), "eve")) {
+            assertThatThrownBy(() -> exchange(socket, new AlterPartitionRequestData().setTopics(List.of(topic)), 3))
+                    .isInstanceOf(IOException.class);
+        }
     }
 
     @Test

@@ -67,7 +67,6 @@ public final class KafkaListeners implements ListenerFactory {
                 opened,
                 common.limits(),
                 router,
-                network.limits().queuedMaxBytes(),
                 broker.config().fetch().sessionCacheSlots());
         broker.metrics().add(metrics);
         log.info(EventLine.of("listening")
@@ -82,8 +81,12 @@ public final class KafkaListeners implements ListenerFactory {
     private synchronized SharedResources shared(Broker broker) {
         SharedResources common = shared;
         if (common == null) {
-            var limits = new SharedLimits(settings(broker.config().network()));
-            var sessions = new FetchSessions(broker.config().fetch().sessionCacheSlots(), new SecureRandom(), broker.budgets().fetchSessions());
+            NetworkConfig network = broker.config().network();
+            var limits = new SharedLimits(settings(network), network.limits().queuedMaxResponseBytes());
+            var sessions = new FetchSessions(
+                    broker.config().fetch().sessionCacheSlots(),
+                    new SecureRandom(),
+                    broker.budgets().fetchSessions());
             broker.dynamicConfig()
                     .addListener(changed -> limits.limitConnections(
                             changed.network().limits().maxConnections(),

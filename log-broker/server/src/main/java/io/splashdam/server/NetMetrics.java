@@ -12,13 +12,7 @@ import io.splashdam.server.net.SocketListener;
  *
  * @param name {@code host:port}
  */
-record NetMetrics(
-        String name,
-        SocketListener listener,
-        SharedLimits limits,
-        ApiRouter router,
-        long maxHeldBytes,
-        int maxFetchSessions)
+record NetMetrics(String name, SocketListener listener, SharedLimits limits, ApiRouter router, int maxFetchSessions)
         implements MetricSource {
     @Override
     public void writeTo(MetricPage page) {
@@ -29,7 +23,7 @@ record NetMetrics(
                         "Connections closed immediately because of max.connections or max.connections.per.ip.")
                 .add(listener.refusedCount(), "listener", name);
         page.bound("max.connections", limits.connectionCount(), limits.maxConnections(), "listener", name);
-        page.bound("queued.max.request.bytes", limits.heldBytes(), maxHeldBytes, "listener", name);
+        limits.report((bound, used, limit) -> page.bound(bound, used, limit, "listener", name));
         page.bound(
                 "max.incremental.fetch.session.cache.slots",
                 router.fetchSessionCount(),

@@ -111,6 +111,15 @@ final class BrokerSettings {
             "The maximum size of all requests in memory. While it is reached, no further requests are read. -1"
                     + " means a quarter of the maximum heap size, but at least socket.request.max.bytes (Kafka: no"
                     + " limit)."));
+    static final Setting QUEUED_MAX_RESPONSE_BYTES = add(Setting.int64(
+            "queued.max.response.bytes",
+            BYTES,
+            "-1",
+            -1,
+            NO_LIMIT,
+            "The maximum size of the responses in memory that clients have not read yet. A client that has used up"
+                    + " its share is not read from, and loses the connections that do not read. -1 means a fifth of"
+                    + " the maximum heap size."));
     static final Setting CONNECTION_QUEUED_BYTES = add(Setting.int32(
             "connection.queued.max.request.bytes",
             BYTES,

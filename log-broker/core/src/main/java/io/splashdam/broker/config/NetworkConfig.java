@@ -37,6 +37,7 @@ public record NetworkConfig(List<ListenerConfig> listeners, Limits limits, Socke
      * @param idleMs {@code connections.max.idle.ms}; Long.MAX_VALUE means never
      * @param receiveTimeoutMs {@code request.receive.timeout.ms}
      * @param queuedMaxBytes {@code queued.max.request.bytes}
+     * @param queuedMaxResponseBytes {@code queued.max.response.bytes}
      * @param connectionQueuedMaxBytes {@code connection.queued.max.request.bytes}
      * @param connectionQueuedMaxRequests {@code connection.queued.max.requests}
      * @param connectionQueuedMaxResponseBytes {@code connection.queued.max.response.bytes}
@@ -50,6 +51,7 @@ public record NetworkConfig(List<ListenerConfig> listeners, Limits limits, Socke
             long idleMs,
             long receiveTimeoutMs,
             long queuedMaxBytes,
+            long queuedMaxResponseBytes,
             int connectionQueuedMaxBytes,
             int connectionQueuedMaxRequests,
             int connectionQueuedMaxResponseBytes,
@@ -90,6 +92,7 @@ public record NetworkConfig(List<ListenerConfig> listeners, Limits limits, Socke
         int requestMaxBytes = settings.int32(BrokerSettings.SOCKET_REQUEST_MAX_BYTES);
         long idleMs = settings.int64(BrokerSettings.CONNECTIONS_MAX_IDLE_MS);
         long queued = settings.int64(BrokerSettings.QUEUED_MAX_REQUEST_BYTES);
+        long queuedResponses = settings.int64(BrokerSettings.QUEUED_MAX_RESPONSE_BYTES);
         return new Limits(
                 threads > 0 ? threads : Math.max(1, Math.min(machine.cores() / 2, MAX_THREADS)),
                 requestMaxBytes,
@@ -98,6 +101,7 @@ public record NetworkConfig(List<ListenerConfig> listeners, Limits limits, Socke
                 idleMs < 0 ? Long.MAX_VALUE : Math.max(1, idleMs),
                 settings.int64(BrokerSettings.REQUEST_RECEIVE_TIMEOUT_MS),
                 queued >= 0 ? queued : Math.max(requestMaxBytes, machine.maxHeapBytes() / 4),
+                queuedResponses >= 0 ? queuedResponses : machine.maxHeapBytes() / 5,
                 settings.int32(BrokerSettings.CONNECTION_QUEUED_BYTES),
                 settings.int32(BrokerSettings.CONNECTION_QUEUED_REQUESTS),
                 settings.int32(BrokerSettings.CONNECTION_QUEUED_RESPONSE_BYTES),

@@ -1,7 +1,7 @@
 package io.splashdam.broker.coordinator;
 
-import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.supervision.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -182,6 +182,14 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
                     error -> failure.apply(slots.containsKey(partition) ? error : ErrorCode.NONE)));
         }
         return responses;
+    }
+
+    /** Runs a task when the requests that are queued now have been decided. Can be called by any thread. */
+    public void afterQueuedRequests(Runnable task) {
+        enqueue(now -> task.run());
+        if (isDrained) {
+            failQueuedRequests();
+        }
     }
 
     /**

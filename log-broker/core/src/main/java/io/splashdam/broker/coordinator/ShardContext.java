@@ -1,9 +1,9 @@
 package io.splashdam.broker.coordinator;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

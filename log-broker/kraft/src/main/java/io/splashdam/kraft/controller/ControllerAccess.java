@@ -2,6 +2,7 @@ package io.splashdam.kraft.controller;
 
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
+import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.SecurityImage;
@@ -9,6 +10,7 @@ import io.splashdam.broker.config.AuthorizerConfig;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.kraft.metadata.SecurityConverter;
 import io.splashdam.kraft.raft.LatestImage;
+import io.splashdam.server.wire.RequestDecoder;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -20,6 +22,15 @@ import org.jspecify.annotations.Nullable;
 /** Authorizes the requests of the controller listener, with the ACLs that this node has replayed. Thread-safe. */
 final class ControllerAccess {
     static final ApiError TOPIC_REFUSED = new ApiError(Errors.TOPIC_AUTHORIZATION_FAILED);
+
+    /** For the requests of nodes, which are trusted. */
+    static final long UNLIMITED = Long.MAX_VALUE;
+
+    /** For a request that will be refused. It is decoded only because its response may repeat its partitions. */
+    static final long MAX_REFUSED_BYTES = 1 << 20;
+
+    /** For a request whose resources are authorized one by one. The controller's thread must not be busy for long. */
+    private static final long MAX_RESTRICTED_BYTES = Math.min(8 << 20, RequestDecoder.MAX_HEAP_BYTES);
 
     private final LatestImage image;
     private final SecurityConverter converter = new SecurityConverter();
@@ -37,6 +48,18 @@ final class ControllerAccess {
 
     Permissions permissionsOf(Request request) {
         return authorizer.permissionsOf(request.caller());
+    }
+
+    /** Returns how much heap a request may need. It is decided before the request is decoded. */
+    long maxHeapBytes(ApiKeys key, Caller caller) {
+        AclOperation operation = requiredOnCluster(key);
+        Permissions permissions = authorizer.permissionsOf(caller);
+        if (operation == null) {
+            return permissions.isUnrestricted() ? RequestDecoder.MAX_HEAP_BYTES : MAX_RESTRICTED_BYTES;
+        } else if (!permissions.allowsCluster(operation)) {
+            return MAX_REFUSED_BYTES;
+        }
+        return operation == AclOperation.CLUSTER_ACTION ? UNLIMITED : RequestDecoder.MAX_HEAP_BYTES;
     }
 
     /** Throws Kafka's exception unless the client has the permission on the cluster that the API requires. */

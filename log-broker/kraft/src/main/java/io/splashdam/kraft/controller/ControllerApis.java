@@ -139,6 +139,10 @@ public final class ControllerApis {
         return raft;
     }
 
+    ControllerAccess access() {
+        return access;
+    }
+
     void onDisconnected() {
         detector.wakeUp();
     }

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.kraft.concurrent.Components;
 import io.splashdam.broker.config.Endpoint;
+import io.splashdam.kraft.concurrent.Components;
 import io.splashdam.kraft.formation.NodeStatus;
 import io.splashdam.server.login.NodeAuthentication;
 import io.splashdam.server.net.Connection;
@@ -12,6 +12,7 @@ import io.splashdam.server.net.Payload;
 import io.splashdam.server.net.PendingResponse;
 import io.splashdam.server.net.SharedLimits;
 import io.splashdam.server.net.SocketListener;
+import io.splashdam.server.wire.RequestDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class ControllerListener implements FrameHandler {
     /** Limits the requests in flight to a quarter of this. They are copied to the heap. */
     private static final long MEMORY_BYTES = 64L << 20;
+
+    /** Kafka's decoder creates objects for all tagged fields of a header. */
+    private static final int MAX_HEADER_BYTES = 64 << 10;
 
     private final Supplier<NodeStatus> status;
     private volatile @Nullable ControllerApis apis;
@@ -61,14 +65,41 @@ public final class ControllerListener implements FrameHandler {
     @Override
     public void onFrame(Connection connection, Frame frame) {
         ByteBuffer bytes = copy(frame);
-        RequestHeader header = RequestHeader.parse(bytes);
-        if (header.apiKey() == ApiKeys.API_VERSIONS) {
-            send(connection.expectResponse(), apiVersions(header, connection));
-        } else if (ControllerApis.keys().contains(header.apiKey())) {
-            handle(Request.parse(connection, header, bytes, null), connection.expectResponse());
-        } else {
-            connection.close("this is the port of a controller, which does not serve " + header.apiKey().name);
+        PendingResponse pending = connection.expectResponse();
+        Request request;
+        try {
+            request = admit(bytes, pending);
+        } catch (RuntimeException malformed) {
+            // Kafka's classes throw many types of exceptions.
+            connection.close("cannot decode a request of " + bytes.limit() + " bytes: " + malformed.getMessage());
+            return;
         }
+        if (request != null) {
+            handle(request, pending);
+        }
+    }
+
+    /** Decodes a request within the limits of its client. Returns null if it needs no further handling. */
+    private @Nullable Request admit(ByteBuffer bytes, PendingResponse pending) {
+        Connection connection = pending.connection();
+        int frameBytes = bytes.limit();
+        RequestHeader header = RequestHeader.parse(bytes.limit(Math.min(frameBytes, MAX_HEADER_BYTES)));
+        bytes.limit(frameBytes);
+        ApiKeys key = header.apiKey();
+        if (key == ApiKeys.API_VERSIONS) {
+            send(pending, apiVersions(header, connection));
+            return null;
+        } else if (!ControllerApis.keys().contains(key)) {
+            connection.close("this is the port of a controller, which does not serve " + key.name);
+            return null;
+        }
+        ControllerApis controller = apis;
+        long maxBytes = controller == null
+                ? ControllerAccess.MAX_REFUSED_BYTES
+                : controller.access().maxHeapBytes(key, Request.callerOf(connection));
+        boolean isAdmitted = maxBytes == ControllerAccess.UNLIMITED
+                || pending.holdOrClose(RequestDecoder.estimateHeap(key.id, header.apiVersion(), bytes, maxBytes));
+        return isAdmitted ? Request.parse(connection, header, bytes, null) : null;
     }
 
     private static ByteBuffer copy(Frame frame) {

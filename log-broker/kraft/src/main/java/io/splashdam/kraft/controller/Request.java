@@ -24,7 +24,7 @@ record Request(
         @Nullable Caller forwardedFor) {
     static final String LISTENER = "controller";
 
-    /** Decodes the body that follows a header. */
+    /** Decodes the body that follows a header, without any limit. */
     static Request parse(Connection connection, RequestHeader header, ByteBuffer bytes, @Nullable Caller forwardedFor) {
         if (!header.isApiVersionSupported()) {
             throw new UnsupportedVersionException(
@@ -40,7 +40,11 @@ record Request(
 
     /** Returns the client to authorize. */
     Caller caller() {
-        return forwardedFor != null ? forwardedFor : new Caller(connection.principal(), connection.address(), LISTENER);
+        return forwardedFor != null ? forwardedFor : callerOf(connection);
+    }
+
+    static Caller callerOf(Connection connection) {
+        return new Caller(connection.principal(), connection.address(), LISTENER);
     }
 
     <T extends ApiMessage> T data(Class<T> type) {

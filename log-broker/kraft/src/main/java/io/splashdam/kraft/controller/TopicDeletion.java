@@ -25,7 +25,14 @@ record TopicDeletion(Controller controller, ControllerAccess access, boolean isE
             new ApiError(Errors.INVALID_REQUEST, "Specify either the name or the id of a topic.");
 
     /** A topic of the request, with the error that prevents its deletion. */
-    private record Target(@Nullable String name, Uuid id, ApiError error) {}
+    private record Target(@Nullable String name, Uuid id, ApiError error) implements Comparable<Target> {
+        /** Keeps hash tables fast if a client chooses names and ids with equal hash codes. */
+        @Override
+        public int compareTo(Target other) {
+            int byId = id.compareTo(other.id);
+            return byId != 0 ? byId : String.valueOf(name).compareTo(String.valueOf(other.name));
+        }
+    }
 
     CompletableFuture<DeleteTopicsResponseData> deleteTopics(Request request) {
         if (!controller.isActive()) {

@@ -1,7 +1,5 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -14,6 +12,7 @@ import io.splashdam.broker.coordinator.group.GroupAdmin;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.quota.ClientQuotas;
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.FrameHandler;
@@ -35,6 +34,7 @@ import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
@@ -105,6 +105,7 @@ public final class ApiRouter implements FrameHandler {
     private final RequestTimer watch;
     private final Produce produce;
     private final Fetch fetch;
+    private final SharedThreads sharedThreads;
 
     /**
      * Creates the classes that implement the APIs of one listener, and passes each the components that it needs.
@@ -131,7 +132,11 @@ public final class ApiRouter implements FrameHandler {
         apis = broker.image().isCluster() ? SupportedApis.ALL : SupportedApis.SINGLE_NODE;
         decoder = new RequestDecoder(apis);
         produce = new Produce(lookup, listener, broker.ring(), broker.verifier(), config, broker.clock());
-        fetch = new Fetch(new FetchSources(lookup, listener, sessions, config, broker.controlPlane()), broker::onFollowerFetch, broker.clock());
+        fetch = new Fetch(
+                new FetchSources(lookup, listener, sessions, config, broker.controlPlane()),
+                broker::onFollowerFetch,
+                broker.clock());
+        sharedThreads = new SharedThreads(broker);
         routePartitions(broker);
         routeTopics(broker);
         routeGroups(broker);
@@ -216,7 +221,11 @@ public final class ApiRouter implements FrameHandler {
     }
 
     private void routeConfigs(Broker broker) {
-        var changes = new ConfigChanges(broker.topics(), broker.brokers(), broker.groupSettings(), broker.image().nodeId());
+        var changes = new ConfigChanges(
+                broker.topics(),
+                broker.brokers(),
+                broker.groupSettings(),
+                broker.image().nodeId());
         route(32, DescribeConfigsRequestData.class, new DescribeConfigs(listener, images, broker.dynamicConfig()));
         route(33, AlterConfigsRequestData.class, new AlterConfigs(changes));
         route(44, IncrementalAlterConfigsRequestData.class, new IncrementalAlterConfigs(changes));
@@ -352,13 +361,14 @@ public final class ApiRouter implements FrameHandler {
                     + request.header().apiKey());
         }
         RequestHeader header = request.header();
-        route.respond(
-                connection,
-                connection.expectResponse(),
-                header,
-                request.body(),
-                requestContext,
-                watch.begin(header, connection));
+        PendingResponse pending = connection.expectResponse();
+        if (pending.holdOrClose(request.heapBytes())) {
+            var timedRequest = watch.begin(header, connection);
+            sharedThreads.admit(
+                    connection,
+                    request,
+                    () -> route.respond(connection, pending, header, request.body(), requestContext, timedRequest));
+        }
     }
 
     /**
@@ -376,7 +386,7 @@ public final class ApiRouter implements FrameHandler {
             }
             Payload payload = ResponseEncoder.encode(header, response);
             pendingResponse.send(payload);
-        } catch (RuntimeException unexpected) {
+        } catch (RuntimeException | OutOfMemoryError unexpected) {
             log.error("Cannot respond to API key {} version {}", header.apiKey(), header.version(), unexpected);
             connection.close("the request with API key " + header.apiKey() + " version " + header.version()
                     + " failed; see the error above");
@@ -396,6 +406,7 @@ public final class ApiRouter implements FrameHandler {
     @Override
     public void onClose(Connection connection) {
         fetch.onClose(connection);
+        sharedThreads.onClose(connection);
         ClientSession.of(connection, listener, authorizer, quotas).onClose();
     }
 

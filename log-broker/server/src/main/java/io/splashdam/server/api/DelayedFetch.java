@@ -1,8 +1,8 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.ProgressListener;
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.PendingResponse;
 import java.util.List;
@@ -46,7 +46,7 @@ final class DelayedFetch implements ProgressListener {
         for (Partition partition : partitions) {
             partition.addProgressListener(this);
         }
-        timeout = connection.schedule(this::complete, read.waitMs());
+        timeout = connection.schedule(() -> connection.turns().execute(this::complete), read.waitMs());
         // Reads again, because records may have arrived before this request was registered.
         tryComplete();
     }
@@ -54,7 +54,7 @@ final class DelayedFetch implements ProgressListener {
     @Override
     public void onProgress(Partition partition) {
         if (isCheckScheduled.compareAndSet(false, true)) {
-            connection.execute(this::tryComplete);
+            connection.turns().execute(this::tryComplete);
         }
     }
 
@@ -78,7 +78,7 @@ final class DelayedFetch implements ProgressListener {
         }
         end();
         try {
-            pendingResponse.send(read.toResponse());
+            pendingResponse.send(read.toResponse(pendingResponse.hasSpareMemory()));
         } catch (RuntimeException | Error unexpected) {
             fail(unexpected);
         }

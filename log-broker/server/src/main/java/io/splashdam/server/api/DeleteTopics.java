@@ -47,11 +47,12 @@ record DeleteTopics(Supplier<ClusterImage> images, Topics topicOperations, Dynam
         List<CompletionStage<DeletableTopicResult>> parts = new ArrayList<>();
         Set<TopicImage> seen = new HashSet<>();
         List<DeleteTopicState> wanted = wanted(request, requestContext.version());
-        Map<DeleteTopicState, Long> counts =
-                wanted.stream().collect(Collectors.groupingBy(each -> each, Collectors.counting()));
+        Map<DeleteTopicState, Long> counts = wanted.stream()
+                .filter(DeleteTopics::hasNameOrId)
+                .collect(Collectors.groupingBy(each -> each, Collectors.counting()));
         Set<DeleteTopicState> twice = new LinkedHashSet<>();
         for (DeleteTopicState each : wanted) {
-            if (hasNameOrId(each) && counts.getOrDefault(each, 0L) > 1) {
+            if (counts.getOrDefault(each, 0L) > 1) {
                 twice.add(each);
             } else {
                 parts.add(delete(each, seen, requestContext));

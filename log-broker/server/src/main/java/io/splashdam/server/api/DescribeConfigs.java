@@ -11,7 +11,11 @@ import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.config.TopicNames;
 import io.splashdam.broker.controller.Controller.Outcome;
+import io.splashdam.server.wire.RequestDecoder;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -21,6 +25,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * DescribeConfigs (key 32), versions 1 to 4: returns the configs of topics, groups and this broker, the levels of its
@@ -34,18 +39,37 @@ import org.apache.kafka.common.protocol.ApiMessage;
  */
 record DescribeConfigs(AdvertisedListener listener, Supplier<ClusterImage> images, DynamicBrokerConfig brokerConfig)
         implements RequestHandler<DescribeConfigsRequestData> {
+    /** The objects and the encoding of a config or a synonym, without its texts. */
+    private static final int CONFIG_BYTES = 80;
+
+    private static final String TOO_MANY =
+            "The response is too large. Describe fewer resources at a time, or give the broker more heap (-Xmx).";
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             DescribeConfigsRequestData request, RequestContext requestContext) {
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
+        long bytes = 0;
         for (DescribeConfigsResource resource : request.resources()) {
-            DescribeConfigsResult result = describe(resource, request, requestContext.permissions())
-                    .setResourceType(resource.resourceType())
-                    .setResourceName(resource.resourceName());
-            response.results().add(result);
+            DescribeConfigsResult result = bytes > RequestDecoder.MAX_HEAP_BYTES
+                    ? refused(ErrorCode.INVALID_REQUEST, TOO_MANY)
+                    : describe(resource, request, requestContext.permissions());
+            bytes += result.configs().stream()
+                    .mapToLong(DescribeConfigs::bytesOf)
+                    .sum();
+            response.results()
+                    .add(result.setResourceType(resource.resourceType()).setResourceName(resource.resourceName()));
         }
         return Futures.completed(response);
+    }
+
+    private static long bytesOf(DescribeConfigsResourceResult config) {
+        return (1L + config.synonyms().size()) * (CONFIG_BYTES + lengthOf(config.value()))
+                + lengthOf(config.documentation());
+    }
+
+    private static int lengthOf(@Nullable String text) {
+        return text == null ? 0 : text.length();
     }
 
     private DescribeConfigsResult describe(
@@ -106,11 +130,10 @@ record DescribeConfigs(AdvertisedListener listener, Supplier<ClusterImage> image
 
     private static DescribeConfigsResult described(
             List<ConfigDescription> configs, DescribeConfigsResource resource, DescribeConfigsRequestData request) {
-        List<String> keys = resource.configurationKeys();
-        boolean all = keys == null || keys.isEmpty();
+        Set<String> keys = new HashSet<>(Objects.requireNonNullElse(resource.configurationKeys(), List.of()));
         DescribeConfigsResult result = new DescribeConfigsResult();
         for (ConfigDescription config : configs) {
-            if (all || keys.contains(config.name())) {
+            if (keys.isEmpty() || keys.contains(config.name())) {
                 result.configs().add(toWire(config, request));
             }
         }

@@ -3,6 +3,7 @@ package io.splashdam.server.api;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.config.TopicNames;
 import io.splashdam.broker.partition.Partition;
@@ -10,7 +11,9 @@ import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.producer.ActiveProducer;
 import io.splashdam.broker.ring.Ring;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -35,7 +38,10 @@ record DescribeProducers(Supplier<ClusterImage> images, Partitions replicas, Rin
     public CompletionStage<? extends ApiMessage> handle(
             DescribeProducersRequestData request, RequestContext requestContext) {
         List<CompletionStage<TopicResponse>> topics = new ArrayList<>();
+        Set<TopicPartition> seen = new HashSet<>();
         for (TopicRequest topic : request.topics()) {
+            // A repeated partition would multiply the response.
+            topic.partitionIndexes().removeIf(number -> !seen.add(new TopicPartition(topic.name(), number)));
             boolean isRefused = TopicNames.check(topic.name()) == null
                     && !requestContext.permissions().authorizeTopic(AclOperation.READ, topic.name());
             topics.add(isRefused ? Futures.completed(refused(topic)) : describe(topic));
@@ -101,6 +107,6 @@ record DescribeProducers(Supplier<ClusterImage> images, Partitions replicas, Rin
         return new PartitionResponse()
                 .setPartitionIndex(partition)
                 .setErrorCode(error.code())
-                .setErrorMessage(badName == null ? "There is no partition " + topic + "-" + partition + "." : badName);
+                .setErrorMessage(badName == null ? "There is no such partition." : badName);
     }
 }

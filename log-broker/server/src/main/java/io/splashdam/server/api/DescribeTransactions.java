@@ -4,10 +4,10 @@ import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.Slices;
 import io.splashdam.broker.coordinator.transaction.DescribedTransaction;
 import io.splashdam.broker.coordinator.transaction.Transaction;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
@@ -29,17 +29,18 @@ record DescribeTransactions(TransactionCoordinator transactions)
     public CompletionStage<? extends ApiMessage> handle(
             DescribeTransactionsRequestData request, RequestContext requestContext) {
         Permissions permissions = requestContext.permissions();
+        // A repeated id would multiply the response.
+        List<String> ids = request.transactionalIds().stream().distinct().toList();
+        return Slices.map(ids, id -> describe(id, permissions))
+                .thenApply(all -> new DescribeTransactionsResponseData().setTransactionStates(all));
+    }
 
-        List<CompletionStage<TransactionState>> described = new ArrayList<>();
-        for (String transactionalId : request.transactionalIds()) {
-            described.add(
-                    permissions.authorizeTransaction(AclOperation.DESCRIBE, transactionalId)
-                            ? transactions.describe(transactionalId).thenApply(found -> toWire(found, permissions))
-                            : Futures.completed(new TransactionState()
-                                    .setTransactionalId(transactionalId)
-                                    .setErrorCode(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code())));
-        }
-        return Futures.combine(described, all -> new DescribeTransactionsResponseData().setTransactionStates(all));
+    private CompletionStage<TransactionState> describe(String transactionalId, Permissions permissions) {
+        return permissions.authorizeTransaction(AclOperation.DESCRIBE, transactionalId)
+                ? transactions.describe(transactionalId).thenApply(found -> toWire(found, permissions))
+                : Futures.completed(new TransactionState()
+                        .setTransactionalId(transactionalId)
+                        .setErrorCode(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code()));
     }
 
     private static TransactionState toWire(DescribedTransaction described, Permissions permissions) {

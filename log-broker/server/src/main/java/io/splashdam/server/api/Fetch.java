@@ -66,9 +66,7 @@ final class Fetch {
             onFollower.run();
         }
         FetchSessions.SessionLookup found = sessions.find(
-                decoded.request(),
-                clock.millis(),
-                requestContext.permissions().owner());
+                decoded.request(), clock.millis(), requestContext.permissions().owner());
         if (!found.error().isNone()) {
             timedRequest.error(found.error());
             timedRequest.ended();
@@ -86,8 +84,9 @@ final class Fetch {
             followerSessions.put(connection, session.id());
         }
         FetchRead read = new FetchRead(sources, decoded, found, requestContext, timedRequest);
-        if (isClosing || read.tryRead()) {
-            pendingResponse.send(read.toResponse());
+        // A request does not wait if the waiting ones of its client have used up their share of the heap.
+        if (isClosing || read.tryRead() || !pendingResponse.tryHold(read.heapBytes())) {
+            pendingResponse.send(read.toResponse(pendingResponse.hasSpareMemory()));
             timedRequest.ended();
         } else {
             new DelayedFetch(connection, pendingResponse, read, waiting).start();

@@ -14,7 +14,9 @@ import io.splashdam.server.wire.FetchResponse;
 import io.splashdam.server.wire.FetchedPartition;
 import io.splashdam.server.wire.NodeEndpoint;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,12 @@ final class FetchRead {
      * if they are few.
      */
     private static final int MAX_COPIED_BYTES = 4 << 20;
+
+    /** The heap that a partition of a session needs while the request waits. */
+    private static final int SESSION_PARTITION_BYTES = 64;
+
+    /** Up to this many partitions are read without a check for repetitions. */
+    private static final int FEW_PARTITIONS = 256;
 
     private final FetchSources sources;
     private final DecodedRequest.Fetch decoded;
@@ -80,6 +88,11 @@ final class FetchRead {
         this.replicas = new Partition[wanted.size()];
         this.throttle = isolation == IsolationLevel.FOLLOWER ? new FetchThrottle(request.replicaId()) : null;
         this.selector = ReplicaSelector.of(sources, request);
+    }
+
+    /** Returns the heap that the request keeps while it waits. */
+    long heapBytes() {
+        return decoded.heapBytes() + (isIncremental ? (long) wanted.size() * SESSION_PARTITION_BYTES : 0);
     }
 
     /** Returns how long the request waits. The wait ends early when the throttle allows withheld records. */
@@ -143,6 +156,7 @@ final class FetchRead {
         }
         int leftBytes = maxBytes;
         var authorization = new FetchAuthorization(sources.lookup(), requestContext.permissions(), decoded.request());
+        Set<Partition> seen = session == null && replicas.length > FEW_PARTITIONS ? new HashSet<>() : null;
         long bytes = 0;
         boolean isUrgent = false;
         boolean isAnyHere = false;
@@ -154,6 +168,11 @@ final class FetchRead {
                 continue;
             }
             Partition partition = find(each);
+            if (seen != null && partition != null && !seen.add(partition)) {
+                // Each repetition would be another read from the disk.
+                reads.add(PartitionRead.unknown(each, ErrorCode.INVALID_REQUEST));
+                continue;
+            }
             replicas[i] = partition;
             int leaderId = partition == null && selector != null
                     ? selector.preferredLeader(each)
@@ -229,8 +248,12 @@ final class FetchRead {
         return replica;
     }
 
-    /** Builds the response from the last result, and releases the result. */
-    Payload toResponse() {
+    /**
+     * Builds the response from the last result, and releases the result.
+     *
+     * @param hasSpareMemory if false, even few records are sent from their files
+     */
+    Payload toResponse(boolean hasSpareMemory) {
         if (reads.isEmpty()) {
             read();
         }
@@ -239,7 +262,7 @@ final class FetchRead {
         }
         List<FetchedPartition> responses = new ArrayList<>(reads.size());
         try {
-            List<NodeEndpoint> endpoints = addTo(responses);
+            List<NodeEndpoint> endpoints = addTo(responses, hasSpareMemory);
             int sessionId = session == null ? FetchSession.NO_SESSION : session.id();
             return FetchResponse.encode(
                     decoded.header(),
@@ -280,7 +303,7 @@ final class FetchRead {
     /**
      * Adds the results of all partitions to {@code responses}. Returns the addresses of the leaders that they name.
      */
-    private List<NodeEndpoint> addTo(List<FetchedPartition> responses) {
+    private List<NodeEndpoint> addTo(List<FetchedPartition> responses, boolean hasSpareMemory) {
         List<NodeEndpoint> endpoints = new ArrayList<>();
         int copiedBytes = 0;
         int sendfileMinBytes = sources.config().current().fetch().sendfileMinBytes();
@@ -290,7 +313,7 @@ final class FetchRead {
             if (throttle != null && partition != null) {
                 throttle.onSent(partition, wanted.get(i).fetchOffset(), read.bytes());
             }
-            boolean mayCopy = mayCopy(read.bytes(), copiedBytes, sendfileMinBytes);
+            boolean mayCopy = hasSpareMemory && mayCopy(read.bytes(), copiedBytes, sendfileMinBytes);
             copiedBytes += mayCopy ? read.bytes() : 0;
             FetchedPartition response = read.toResponse(mayCopy, isolation != IsolationLevel.FOLLOWER);
             timedRequest.error(response.error());

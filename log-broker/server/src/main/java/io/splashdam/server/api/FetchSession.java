@@ -4,6 +4,7 @@ import io.splashdam.server.wire.FetchRequest;
 import io.splashdam.server.wire.FetchedPartition;
 import io.splashdam.server.wire.RequestedTopic;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,17 @@ final class FetchSession {
 
     private int epoch = nextEpoch(FIRST_EPOCH);
 
-    private record Key(RequestedTopic topic, int partition) {}
+    /** Comparable, so that the map stays fast if a client chooses keys with equal hash codes. */
+    private record Key(RequestedTopic topic, int partition) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER = Comparator.comparingInt(Key::partition)
+                .thenComparing(key -> key.topic.id())
+                .thenComparing(key -> String.valueOf(key.topic.name()));
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     private static final class Entry {
         private FetchRequest.FetchPartition wanted;

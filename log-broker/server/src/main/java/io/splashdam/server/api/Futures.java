@@ -1,9 +1,12 @@
 package io.splashdam.server.api;
 
+import io.splashdam.server.net.Turns;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Creates and combines the results of asynchronous operations. */
@@ -13,6 +16,25 @@ final class Futures {
     /** Returns a completed stage. */
     static <R> CompletionStage<R> completed(R response) {
         return CompletableFuture.completedFuture(response);
+    }
+
+    /** Passes each item to {@code action}, in several turns if that takes long. Stops if the connection closes. */
+    static <T> CompletionStage<Boolean> inTurns(Turns turns, List<T> items, Consumer<T> action) {
+        var done = new CompletableFuture<Boolean>();
+        Iterator<T> remaining = items.iterator();
+        turns.repeat(
+                () -> {
+                    if (remaining.hasNext()) {
+                        action.accept(remaining.next());
+                    }
+                    return remaining.hasNext();
+                },
+                isComplete -> {
+                    if (isComplete) {
+                        done.complete(true);
+                    }
+                });
+        return done;
     }
 
     /**

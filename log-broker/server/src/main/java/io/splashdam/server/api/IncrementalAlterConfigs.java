@@ -6,9 +6,11 @@ import io.splashdam.broker.config.ConfigChange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
@@ -30,11 +32,10 @@ record IncrementalAlterConfigs(ConfigChanges changes) implements RequestHandler<
     public CompletionStage<? extends ApiMessage> handle(
             IncrementalAlterConfigsRequestData request, RequestContext requestContext) {
         List<CompletionStage<AlterConfigsResourceResponse>> parts = new ArrayList<>();
+        Map<String, Long> counts = request.resources().stream()
+                .collect(Collectors.groupingBy(IncrementalAlterConfigs::keyOf, Collectors.counting()));
         for (AlterConfigsResource resource : request.resources()) {
-            boolean isTwice = request.resources()
-                            .findAll(resource.resourceType(), resource.resourceName())
-                            .size()
-                    > 1;
+            boolean isTwice = counts.getOrDefault(keyOf(resource), 0L) > 1;
             CompletableFuture<ConfigChanges.Result> change = isTwice
                     ? refused("Resource '" + resource.resourceName() + "' is listed more than once.")
                     : alter(resource, request.validateOnly(), requestContext.permissions());
@@ -45,6 +46,10 @@ record IncrementalAlterConfigs(ConfigChanges changes) implements RequestHandler<
                     .setErrorMessage(result.messageOrNull())));
         }
         return Futures.combine(parts, responses -> new IncrementalAlterConfigsResponseData().setResponses(responses));
+    }
+
+    private static String keyOf(AlterConfigsResource resource) {
+        return resource.resourceType() + ":" + resource.resourceName();
     }
 
     private CompletableFuture<ConfigChanges.Result> alter(

@@ -5,7 +5,7 @@ import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.coordinator.group.GroupAdmin;
 import io.splashdam.broker.coordinator.group.ListGroupsResponse;
-import java.util.Set;
+import java.util.HashSet;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
@@ -24,7 +24,7 @@ record ListGroups(GroupAdmin admin) implements RequestHandler<ListGroupsRequestD
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(ListGroupsRequestData request, RequestContext requestContext) {
-        return admin.listGroups(Set.copyOf(request.statesFilter()), Set.copyOf(request.typesFilter()))
+        return admin.listGroups(new HashSet<>(request.statesFilter()), new HashSet<>(request.typesFilter()))
                 .thenApply(response -> toWire(response, requestContext.permissions()));
     }
 

@@ -1,6 +1,5 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.AclOperation;
@@ -8,12 +7,14 @@ import io.splashdam.broker.log.segment.TimestampedOffset;
 import io.splashdam.broker.partition.IsolationLevel;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.MalformedBatchException;
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.server.wire.FetchRequest;
 import io.splashdam.server.wire.RequestedTopic;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
@@ -56,30 +57,31 @@ record ListOffsets(PartitionLookup lookup) implements RequestHandler<ListOffsets
                 request.isolationLevel() == 1 ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
         Map<String, ListOffsetsTopicResponse> topics = new LinkedHashMap<>();
         Map<TopicPartition, Long> counts = counts(request);
+        List<Runnable> lookups = new ArrayList<>();
         for (ListOffsetsTopic topic : request.topics()) {
             boolean isAllowed = requestContext.permissions().authorizeTopic(AclOperation.DESCRIBE, topic.name());
+            ErrorCode refusal = isAllowed ? ErrorCode.INVALID_REQUEST : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
             for (ListOffsetsPartition wanted : topic.partitions()) {
                 Long count = counts.remove(new TopicPartition(topic.name(), wanted.partitionIndex()));
                 if (count != null) {
-                    topics.computeIfAbsent(topic.name(), name -> new ListOffsetsTopicResponse().setName(name))
-                            .partitions()
-                            .add(
-                                    count > 1 || !isAllowed
-                                            ? refused(
-                                                    wanted,
-                                                    !isAllowed
-                                                            ? ErrorCode.TOPIC_AUTHORIZATION_FAILED
-                                                            : ErrorCode.INVALID_REQUEST)
-                                            : lookUp(
-                                                    topic.name(),
-                                                    wanted,
-                                                    isolation,
-                                                    request.replicaId(),
-                                                    requestContext.version()));
+                    var results = topics.computeIfAbsent(
+                                    topic.name(), name -> new ListOffsetsTopicResponse().setName(name))
+                            .partitions();
+                    lookups.add(() -> results.add(
+                            count > 1 || !isAllowed
+                                    ? refused(wanted, refusal)
+                                    : lookUp(
+                                            topic.name(),
+                                            wanted,
+                                            isolation,
+                                            request.replicaId(),
+                                            requestContext.version())));
                 }
             }
         }
-        return Futures.completed(new ListOffsetsResponseData().setTopics(new ArrayList<>(topics.values())));
+        // A lookup by time may have to decompress a batch.
+        return Futures.inTurns(requestContext.turns(), lookups, Runnable::run)
+                .thenApply(done -> new ListOffsetsResponseData().setTopics(new ArrayList<>(topics.values())));
     }
 
     /** Counts how often the request names each partition. More than once is an error, as in Kafka. */

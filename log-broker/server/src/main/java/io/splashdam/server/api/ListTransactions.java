@@ -1,11 +1,9 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.coordinator.ClientPattern;
-import java.util.List;
-import java.util.function.Predicate;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.coordinator.ClientPattern;
 import io.splashdam.broker.coordinator.transaction.DescribedTransaction;
 import io.splashdam.broker.coordinator.transaction.ListedTransactions;
 import io.splashdam.broker.coordinator.transaction.Transaction;
@@ -13,9 +11,11 @@ import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.coordinator.transaction.TransactionState;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -49,7 +49,8 @@ record ListTransactions(TransactionCoordinator transactions, InstantSource clock
             if (text.isEmpty()) {
                 return response;
             }
-            List<String> ids = states.stream().map(each -> each.transactionalId()).toList();
+            List<String> ids =
+                    states.stream().map(each -> each.transactionalId()).toList();
             if (!ClientPattern.isAffordable(List.of(text), ids)) {
                 return invalidPattern();
             }

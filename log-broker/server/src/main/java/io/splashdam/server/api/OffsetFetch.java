@@ -4,16 +4,20 @@ import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.Slices;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse.FetchedOffset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -36,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * throttle time, and version 5 leader epochs. Version 6 is flexible. Version 7 can require stable offsets (KIP-447).
  * Version 8 supports several groups in one request (KIP-709). Version 9 adds member epochs of the consumer protocol.
  * Version 10 uses topic ids instead of names.
+ *
+ * <p>A group or partition that is repeated is answered once, because it would multiply the response.
  *
  * <p>Requires DESCRIBE on the group and on each topic. A request for all topics returns only the allowed ones.
  */
@@ -98,7 +104,14 @@ record OffsetFetch(PartitionLookup lookup, GroupCoordinator coordinator)
                 addKeys(keys, topic.name(), idOf(topic.name()), topic.partitionIndexes());
             }
         }
-        return fetch(permissions, new FetchOffsetsRequest(request.groupId(), null, -1, keys, request.requireStable()))
+        return fetch(
+                        permissions,
+                        new FetchOffsetsRequest(
+                                request.groupId(),
+                                null,
+                                -1,
+                                keys == null ? null : distinct(keys),
+                                request.requireStable()))
                 .thenApply(result -> toSingle(result, keys, version));
     }
 
@@ -111,6 +124,13 @@ record OffsetFetch(PartitionLookup lookup, GroupCoordinator coordinator)
         for (int partition : partitions) {
             keys.add(new OffsetKey(topic, id, partition));
         }
+    }
+
+    private static List<OffsetKey> distinct(List<OffsetKey> keys) {
+        Set<TopicPartition> seen = new HashSet<>();
+        return keys.stream()
+                .filter(key -> seen.add(new TopicPartition(key.topic(), key.partition())))
+                .toList();
     }
 
     private static OffsetFetchResponseData toSingle(
@@ -161,12 +181,12 @@ record OffsetFetch(PartitionLookup lookup, GroupCoordinator coordinator)
 
     private CompletionStage<OffsetFetchResponseData> several(
             OffsetFetchRequestData request, Permissions permissions, boolean byId) {
-        List<CompletionStage<OffsetFetchResponseGroup>> parts =
-                new ArrayList<>(request.groups().size());
-        for (OffsetFetchRequestGroup group : request.groups()) {
-            parts.add(group(group, permissions, request.requireStable(), byId));
-        }
-        return Futures.combine(parts, groups -> new OffsetFetchResponseData().setGroups(groups));
+        Set<String> seen = new HashSet<>();
+        List<OffsetFetchRequestGroup> groups = request.groups().stream()
+                .filter(group -> seen.add(group.groupId()))
+                .toList();
+        return Slices.map(groups, group -> group(group, permissions, request.requireStable(), byId))
+                .thenApply(results -> new OffsetFetchResponseData().setGroups(results));
     }
 
     private CompletionStage<OffsetFetchResponseGroup> group(
@@ -197,7 +217,7 @@ record OffsetFetch(PartitionLookup lookup, GroupCoordinator coordinator)
                 unknown.add(unknownId(topic));
             }
         }
-        return keys;
+        return distinct(keys);
     }
 
     private static OffsetFetchResponseTopics unknownId(OffsetFetchRequestTopics topic) {

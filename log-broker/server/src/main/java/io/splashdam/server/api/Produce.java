@@ -49,6 +49,9 @@ final class Produce {
     private static final short NONE = 0;
     private static final short LEADER = 1;
 
+    /** Only the first partitions of a request report each invalid record, because that multiplies the response. */
+    private static final int ROWS_WITH_RECORD_ERRORS = 100;
+
     private final PartitionLookup lookup;
     private final AdvertisedListener listener;
     private final Ring ring;
@@ -89,20 +92,32 @@ final class Produce {
             DecodedRequest.Produce decoded,
             RequestContext requestContext,
             RequestTimer.TimedRequest timedRequest) {
-        ProduceResponse response = new ProduceResponse(decoded.request());
-        int throttleMs = requestContext.throttle().throttleMs();
-        @Nullable PartitionBatches[] rows;
-        @Nullable ProducedTransaction transaction;
-        try {
-            rows = check(decoded.request(), response, requestContext.permissions());
-            transaction = transactionOf(decoded.request(), rows, response);
-        } catch (RuntimeException unexpected) {
+        if (!pendingResponse.holdOrClose(decoded.heapBytes())) {
             frame.release();
-            throw unexpected;
+            return;
         }
-        new ProduceInFlight(
-                        connection, pendingResponse, frame, decoded, response, rows, transaction, ring, timedRequest)
-                .start(throttleMs, requestContext.permissions().owner());
+        ProduceRequest request = decoded.request();
+        ProduceResponse response = new ProduceResponse(request);
+        int throttleMs = requestContext.throttle().throttleMs();
+        var validation = new Validation(request, response, requestContext.permissions(), pendingResponse);
+        // A small request can contain gigabytes after decompression.
+        connection.turns().repeat(validation::checkNextRow, isComplete -> {
+            if (!isComplete) {
+                frame.release();
+                return;
+            }
+            new ProduceInFlight(
+                            connection,
+                            pendingResponse,
+                            frame,
+                            decoded,
+                            response,
+                            validation.rows,
+                            validation.transaction,
+                            ring,
+                            timedRequest)
+                    .start(throttleMs, requestContext.permissions().owner());
+        });
     }
 
     private @Nullable ProducedTransaction transactionOf(
@@ -125,25 +140,57 @@ final class Produce {
         return transaction;
     }
 
-    /**
-     * Validates all partitions of a request. Returns the batches to append, with null for each partition that was
-     * rejected. The errors are in {@code response}.
-     */
-    private @Nullable PartitionBatches[] check(
-            ProduceRequest request, ProduceResponse response, Permissions permissions) {
-        @Nullable
-        PartitionBatches[] rows = new PartitionBatches[request.partitions().size()];
-        long nowMs = clock.millis();
-        String id = request.transactionalId();
-        boolean isAllowed = id == null || permissions.authorizeTransaction(AclOperation.WRITE, id);
-        for (int row = 0; row < rows.length; row++) {
-            if (isAllowed) {
-                rows[row] = check(request, row, response, permissions, nowMs);
-            } else {
-                response.fail(row, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, null);
-            }
+    /** Validates the partitions of a request one after the other. The errors are put into the response. */
+    private final class Validation {
+        private final ProduceRequest request;
+        private final ProduceResponse response;
+        private final Permissions permissions;
+        private final PendingResponse pending;
+        private final long nowMs = clock.millis();
+        private final boolean isAllowed;
+
+        /** The batches to append, with null for each partition that was rejected. */
+        private final @Nullable PartitionBatches[] rows;
+
+        private @Nullable ProducedTransaction transaction;
+        private int nextRow;
+
+        Validation(ProduceRequest request, ProduceResponse response, Permissions permissions, PendingResponse pending) {
+            this.request = request;
+            this.response = response;
+            this.permissions = permissions;
+            this.pending = pending;
+            String id = request.transactionalId();
+            isAllowed = id == null || permissions.authorizeTransaction(AclOperation.WRITE, id);
+            rows = new PartitionBatches[request.partitions().size()];
         }
-        return rows;
+
+        /** Returns whether further rows remain. */
+        boolean checkNextRow() {
+            if (nextRow < rows.length) {
+                int row = nextRow++;
+                if (isAllowed) {
+                    rows[row] = held(row, check(request, row, response, permissions, nowMs));
+                } else {
+                    response.fail(row, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, null);
+                }
+            }
+            if (nextRow == rows.length) {
+                transaction = transactionOf(request, rows, response);
+            }
+            return nextRow < rows.length;
+        }
+
+        /** Counts batches that were converted to another compression type, and so are no longer part of the frame. */
+        private @Nullable PartitionBatches held(int row, @Nullable PartitionBatches valid) {
+            if (valid == null
+                    || valid.batches().isDirect()
+                    || pending.tryHold(valid.batches().capacity())) {
+                return valid;
+            }
+            response.fail(row, ErrorCode.REQUEST_TIMED_OUT, "Too many converted batches of this client are waiting.");
+            return null;
+        }
     }
 
     private @Nullable PartitionBatches check(
@@ -205,7 +252,8 @@ final class Produce {
         ThreadBuffers own = threadBuffers.get();
         BatchCheckResult checkResult = own.check.check(records, allowed, nowMs);
         if (checkResult instanceof BatchCheckResult.Rejected rejected) {
-            response.fail(row, rejected.error(), rejected.message(), toWire(rejected.recordErrors()));
+            List<RecordError> errors = row < ROWS_WITH_RECORD_ERRORS ? toWire(rejected.recordErrors()) : List.of();
+            response.fail(row, rejected.error(), rejected.message(), errors);
             return null;
         }
         Compression codec = rules.codec();

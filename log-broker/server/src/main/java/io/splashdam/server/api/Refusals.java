@@ -9,6 +9,7 @@ import io.splashdam.broker.config.AuthorizerConfig;
 import io.splashdam.broker.controller.Controller.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -77,10 +78,12 @@ final class Refusals {
         };
     }
 
-    /** Divides groups into the allowed ones and the refused ones. */
+    /** Divides groups into the allowed ones and the refused ones. Repetitions are left out: they would multiply the response. */
     static Groups ofGroups(Permissions permissions, AclOperation operation, Collection<String> ids) {
         Groups groups = new Groups(new ArrayList<>(), new ArrayList<>());
-        ids.forEach(id -> (permissions.authorizeGroup(operation, id) ? groups.allowed() : groups.refused()).add(id));
+        new LinkedHashSet<>(ids)
+                .forEach(id ->
+                        (permissions.authorizeGroup(operation, id) ? groups.allowed() : groups.refused()).add(id));
         return groups;
     }
 

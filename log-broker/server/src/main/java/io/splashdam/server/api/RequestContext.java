@@ -1,6 +1,7 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.access.Permissions;
+import io.splashdam.server.net.Turns;
 
 /**
  * The client that sent a request, and the request's version.
@@ -8,5 +9,7 @@ import io.splashdam.broker.access.Permissions;
  * @param version the version of the request and its response
  * @param clientId the client's {@code client.id}; may be empty
  * @param host the client's address in Java's format, such as {@code /127.0.0.1}
+ * @param turns runs long work on the event loop without delaying other clients
  */
-record RequestContext(short version, String clientId, String host, Permissions permissions, RequestThrottle throttle) {}
+record RequestContext(
+        short version, String clientId, String host, Permissions permissions, RequestThrottle throttle, Turns turns) {}

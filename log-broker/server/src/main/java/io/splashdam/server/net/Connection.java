@@ -1,6 +1,5 @@
 package io.splashdam.server.net;
 
-import io.splashdam.broker.supervision.Progress;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
@@ -28,7 +27,7 @@ public final class Connection {
     private final Channel channel;
     private final SocketListener socketListener;
     private final ListenerSettings settings;
-    private final FrameBudget budget;
+    private final Admission admission;
     private final FrameAssembler assembler;
     private final ArrayDeque<PendingResponse> pendingResponses = new ArrayDeque<>();
     private final AtomicInteger pauses = new AtomicInteger();
@@ -54,15 +53,23 @@ public final class Connection {
     /** Bytes of {@link #unsentResponses}. */
     private long unsentBytes;
 
+    /** The memory of {@link #unsentResponses}. Records that are sent from their files need none. */
+    private long unsentMemoryBytes;
+
+    private long writtenCount;
+
     /**
      * Size in bytes of the frame that the handler is processing. -1 if there is none, or if the handler has called
      * {@link #expectResponse} for it.
      */
     private int currentFrameBytes = -1;
 
+    /** The share in which that frame is reserved. A login changes the share of the following ones. */
+    private ClientShare frameShare;
+
     private boolean isReading;
     private boolean isAdvancing;
-    private boolean isAwaitingBudget;
+    private boolean hasTls;
     private boolean isDraining;
     private boolean isClosed;
 
@@ -71,15 +78,22 @@ public final class Connection {
 
     private volatile @Nullable Object attachment;
 
-    Connection(Channel channel, SocketListener socketListener, FrameAssembler assembler) {
+    Connection(Channel channel, SocketListener socketListener) {
         this.channel = channel;
         this.socketListener = socketListener;
         this.settings = socketListener.settings();
-        this.budget = socketListener.budget();
-        this.assembler = assembler;
         this.peer = String.valueOf(channel.remoteAddress());
         this.address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
         this.activeTick = socketListener.tick();
+        SharedLimits limits = socketListener.limits();
+        this.admission = new Admission(this, channel, limits, limits.newShare(peer), advanceTask);
+        this.assembler = new FrameAssembler(settings.maxFrameBytes(), admission::share);
+        this.frameShare = admission.share();
+    }
+
+    void prepareTransport(boolean isEncrypted) {
+        hasTls = isEncrypted;
+        channel.config().setRecvByteBufAllocator(new ReceiveBuffers(assembler, isEncrypted));
     }
 
     /**
@@ -93,7 +107,7 @@ public final class Connection {
             throw new IllegalStateException(
                     "Expected expect() once per frame and within onFrame, but " + this + " has no frame");
         }
-        PendingResponse response = new PendingResponse(this, currentFrameBytes);
+        PendingResponse response = new PendingResponse(this, frameShare, currentFrameBytes);
         heldBytes += currentFrameBytes;
         currentFrameBytes = -1;
         pendingResponses.add(response);
@@ -121,11 +135,18 @@ public final class Connection {
 
     /** Closes the connection at once and logs the reason. Responses that have not been written are dropped. */
     public void close(String reason) {
-        if (channel.isOpen() && !isClosing) {
-            isClosing = true;
+        boolean isNews = channel.isOpen() && !isClosing;
+        isClosing = true;
+        if (isNews) {
             socketListener.log().warn("closing connection " + peer + ": " + reason);
             channel.close();
         }
+    }
+
+    void fail(Throwable unexpected) {
+        isClosing = true;
+        socketListener.log().warn("closing connection " + peer + ": its request could not be processed", unexpected);
+        channel.close();
     }
 
     /** Returns whether the connection is still open. */
@@ -148,6 +169,16 @@ public final class Connection {
         return principal;
     }
 
+    /** Returns the name under which the connection shares the limits: its user, or its address if it has none. */
+    public String client() {
+        return admission.share().name();
+    }
+
+    /** Returns the scheduler for work that may be expensive. */
+    public Turns turns() {
+        return admission.turns();
+    }
+
     /** Returns whether the client still has to complete its TLS handshake or login. Must be called on the event loop. */
     public boolean isAwaitingLogin() {
         return logins != null;
@@ -155,6 +186,16 @@ public final class Connection {
 
     /** Sets the client's identity, and lifts the limits that apply before the login. Must be called on the event loop. */
     public void loggedIn(String identity) {
+        SharedLimits limits = socketListener.limits();
+        if (client().equals(peer) && !isClosed) {
+            ClientShare share = identity.equals(ANONYMOUS) ? limits.join(address) : limits.join(identity);
+            if (share == null) {
+                close(identity
+                        + " has used up its share of the connections; raise max.connections and the heap (-Xmx)");
+            } else {
+                admission.moveTo(share);
+            }
+        }
         principal = identity;
         endLogin();
     }
@@ -229,9 +270,15 @@ public final class Connection {
         PendingResponse response;
         while ((response = pendingResponses.poll()) != null) {
             response.discard();
-            response.releaseFrameBudget();
+            response.releaseRequest();
         }
         heldBytes = 0;
+        admission.leave();
+    }
+
+    /** Returns whether requests that wait for their turn are still processed after the socket has closed. */
+    boolean mayFinishWork() {
+        return !isClosing && !socketListener.isClosing() && admission.share().mayReadAhead();
     }
 
     /**
@@ -243,16 +290,25 @@ public final class Connection {
         advance();
     }
 
-    /** Returns whether the connection has been idle long enough for {@link #sweep} to check it. Thread-safe. */
-    boolean isIdle(long tick, long tickMs) {
-        return (tick - activeTick) * tickMs >= Math.min(settings.receiveTimeoutMs(), settings.idleMs());
+    /** Returns whether {@link #sweep} may find a reason to close the connection. Thread-safe. */
+    boolean needsSweep(long tick, long tickMs) {
+        return (tick - activeTick) * tickMs >= Math.min(settings.receiveTimeoutMs(), settings.idleMs())
+                || admission.isContested();
     }
 
     /**
-     * Closes the connection if it is idle or if the rest of a frame has not arrived in time. Does nothing while
-     * requests are in flight.
+     * Closes the connection if it keeps memory that others wait for. Without requests in flight, also closes it if it is
+     * idle or if the rest of a frame has not arrived in time.
      */
     void sweep(long tick, long tickMs) {
+        long memoryBytes = unsentMemoryBytes
+                + pendingResponses.stream()
+                        .mapToLong(PendingResponse::memoryBytes)
+                        .sum();
+        String reason = admission.reasonToEvict(assembler, memoryBytes, writtenCount, tick * tickMs);
+        if (reason != null) {
+            close(reason);
+        }
         long silentMs = (tick - activeTick) * tickMs;
         if (isClosed || !pendingResponses.isEmpty() || pauses.get() > 0) {
             return;
@@ -275,8 +331,8 @@ public final class Connection {
         }
     }
 
-    FrameBudget budget() {
-        return budget;
+    boolean hasTls() {
+        return hasTls;
     }
 
     private void writeScheduled() {
@@ -285,7 +341,9 @@ public final class Connection {
     }
 
     /** Called when a response of {@code bytes} has been written, or when writing it has failed. */
-    void onResponseWritten(long bytes) {
+    void onResponseWritten(long bytes, long memoryBytes) {
+        writtenCount++;
+        unsentMemoryBytes -= memoryBytes;
         unsentResponses--;
         unsentBytes -= bytes;
         activeTick = socketListener.tick();
@@ -311,8 +369,7 @@ public final class Connection {
             } while (!isReading && writeResponses());
             // Netty's pool throws OutOfMemoryError when the direct memory is used up.
         } catch (RuntimeException | OutOfMemoryError unexpected) {
-            socketListener.log().warn("closing connection " + peer, unexpected);
-            channel.close();
+            fail(unexpected);
         } finally {
             isAdvancing = false;
         }
@@ -322,7 +379,7 @@ public final class Connection {
     }
 
     /**
-     * Closes the connection, waits for memory or changes whether the socket is read, depending on where {@link
+     * Closes the connection or changes whether the socket is read, depending on where {@link
      * #advance} had to stop.
      */
     private void updateReading() {
@@ -332,27 +389,18 @@ public final class Connection {
         } else if (violation != null) {
             close(violation);
         } else {
-            awaitBudget();
-            channel.config().setAutoRead(assembler.missingBudgetBytes() == 0 && canProcess());
+            admission.countReadAhead(assembler.readAheadBytes());
+            channel.config().setAutoRead(channel.isOpen() && !admission.isWaiting() && canProcess());
         }
-    }
-
-    private void awaitBudget() {
-        if (assembler.missingBudgetBytes() > 0 && !isAwaitingBudget) {
-            isAwaitingBudget = true;
-            budget.await(assembler.missingBudgetBytes(), () -> execute(this::budgetReturned));
-        }
-    }
-
-    private void budgetReturned() {
-        isAwaitingBudget = false;
-        advance();
     }
 
     private void processFrames() {
-        while (canProcess()) {
+        while (canProcess() && assembler.hasInput() && admission.admit()) {
             ByteBuf frame = assembler.next();
             if (frame == null) {
+                if (assembler.missingBudgetBytes() > 0) {
+                    admission.awaitFrameMemory(assembler.missingBudgetBytes());
+                }
                 return;
             }
             process(frame);
@@ -366,23 +414,24 @@ public final class Connection {
                 && pauses.get() == 0
                 && pendingResponses.size() + unsentResponses < settings.maxFramesPerConnection()
                 && heldBytes < settings.maxHeldBytesPerConnection()
-                && unsentBytes < settings.maxResponseBytesPerConnection();
+                && unsentBytes < settings.maxResponseBytesPerConnection()
+                // One request is always allowed, because those that wait may depend on it.
+                && (pendingResponses.isEmpty() || admission.share().heap().hasRoom());
     }
 
     private void process(ByteBuf frame) {
         int bytes = frame.readableBytes();
         currentFrameBytes = bytes;
-        Progress.advance();
+        frameShare = admission.share();
+        turns().beginWork();
         try {
             socketListener.handler().onFrame(this, new Frame(frame));
         } catch (RuntimeException | Error unexpected) {
-            socketListener
-                    .log()
-                    .warn("closing connection " + peer + ": its request could not be processed", unexpected);
-            channel.close();
+            fail(unexpected);
         }
+        turns().endWork();
         if (currentFrameBytes >= 0) {
-            budget.release(bytes);
+            frameShare.requests().release(bytes);
             currentFrameBytes = -1;
         }
     }
@@ -403,11 +452,12 @@ public final class Connection {
             hasResponded = true;
             pendingResponses.poll();
             heldBytes -= response.frameBytes();
-            response.releaseFrameBudget();
+            response.releaseRequest();
             if (payload != Payload.NONE) {
                 hasWritten = true;
                 unsentResponses++;
                 unsentBytes += payload.bytes();
+                unsentMemoryBytes += payload.memoryBytes();
                 payload.writeTo(channel, channel.newPromise().addListener(new PendingResponse.Written(this, payload)));
             }
         }

@@ -1,9 +1,9 @@
 package io.splashdam.server.net;
 
-import io.splashdam.broker.supervision.Progress;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.splashdam.broker.supervision.Progress;
 import java.io.IOException;
 
 /** Forwards Netty's events of one connection to its {@link Connection}. */
@@ -39,8 +39,12 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        connection.closed();
-        socketListener.closed(connection);
+        // A producer with acks=0 closes its socket right after its last request, which may still wait for its turn.
+        connection.turns().afterTasks(() -> {
+            connection.closed();
+            socketListener.closed(connection);
+            connection.turns().cancel();
+        });
     }
 
     /**

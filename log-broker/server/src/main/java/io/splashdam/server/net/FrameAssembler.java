@@ -2,6 +2,7 @@ package io.splashdam.server.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,11 @@ final class FrameAssembler {
     private static final int LENGTH_BYTES = 4;
 
     private final int maxFrameBytes;
-    private final FrameBudget budget;
+
+    /** The share of the connection's client. It changes only at the login, between two frames. */
+    private final Supplier<ClientShare> share;
+
+    private long frameCount;
 
     /** Received bytes that do not belong to {@link #frame} yet. */
     private @Nullable ByteBuf chunk;
@@ -58,9 +63,9 @@ final class FrameAssembler {
         String refusal(int frameBytes);
     }
 
-    FrameAssembler(int maxFrameBytes, FrameBudget budget) {
+    FrameAssembler(int maxFrameBytes, Supplier<ClientShare> share) {
         this.maxFrameBytes = maxFrameBytes;
-        this.budget = budget;
+        this.share = share;
     }
 
     /** Sets or removes an additional check of the following frames. */
@@ -72,12 +77,16 @@ final class FrameAssembler {
     ByteBuf receiveBuffer(ByteBufAllocator allocator, int chunkBytes) {
         ByteBuf target = frame;
         if (target == null || chunk != null || target.writerIndex() == target.capacity()) {
-            return allocator.directBuffer(chunkBytes);
+            return newChunk(allocator, chunkBytes);
         }
         int missing = Math.min(target.capacity(), length) - target.writerIndex();
         ByteBuf rest = target.retainedSlice(target.writerIndex(), missing).clear();
         direct = rest;
         return rest;
+    }
+
+    ByteBuf newChunk(ByteBufAllocator allocator, int chunkBytes) {
+        return allocator.directBuffer(share.get().mayReadAhead() ? chunkBytes : ReceiveBuffers.MIN_CHUNK_BYTES);
     }
 
     /** Accepts received bytes and takes ownership of their buffer. */
@@ -136,6 +145,25 @@ final class FrameAssembler {
         return frame != null || lengthBytes > 0;
     }
 
+    /** Returns whether {@link #next} has any bytes to work on. */
+    boolean hasInput() {
+        return chunk != null || isInsideFrame();
+    }
+
+    /** Returns whether memory is reserved for an incomplete frame. */
+    boolean holdsMemory() {
+        return frame != null;
+    }
+
+    /** Returns the size of the received bytes for which no memory is reserved. */
+    int readAheadBytes() {
+        return chunk == null ? 0 : chunk.capacity();
+    }
+
+    long frameCount() {
+        return frameCount;
+    }
+
     void close() {
         violation = "closed";
         dropChunk();
@@ -143,7 +171,7 @@ final class FrameAssembler {
         frame = null;
         if (partial != null) {
             partial.release();
-            budget.release(reservedBytes);
+            share.get().requests().release(reservedBytes);
             reservedBytes = 0;
         }
     }
@@ -193,7 +221,8 @@ final class FrameAssembler {
                 dropChunk();
                 return null;
             }
-            int more = Math.min(target.capacity(), length - target.capacity());
+            // The last step is large, because the old buffer is needed for a moment too and is not reserved.
+            int more = target.capacity() >= length / 8 ? length - target.capacity() : target.capacity();
             if (!reserve(more)) {
                 return null;
             }
@@ -202,6 +231,7 @@ final class FrameAssembler {
     }
 
     private ByteBuf finishFrame(ByteBuf whole) {
+        frameCount++;
         length = 0;
         lengthBytes = 0;
         reservedBytes = 0;
@@ -213,7 +243,7 @@ final class FrameAssembler {
     }
 
     private boolean reserve(int bytes) {
-        if (!budget.tryReserve(bytes)) {
+        if (!share.get().requests().tryReserve(bytes)) {
             missingBudgetBytes = Math.max(1, bytes);
             return false;
         }

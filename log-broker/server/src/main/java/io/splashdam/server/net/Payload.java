@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class Payload {
     private static final int LENGTH_BYTES = 4;
+
+    /** The objects that describe a response or one of its parts. */
+    private static final int OVERHEAD_BYTES = 256;
+
     private static final int[] NO_PART_POSITIONS = {};
 
     /** Marks a pending response as complete without sending anything. */
@@ -43,6 +47,12 @@ public final class Payload {
     private int[] partPositions = NO_PART_POSITIONS;
 
     private @Nullable List<Runnable> releases;
+
+    /** The part of {@link #bytes} that is sent from files. */
+    private long fileBytes;
+
+    private long memoryBytes;
+    private MemoryBudget.@Nullable Account account;
 
     private Payload(ByteBuf head) {
         this.head = head;
@@ -74,6 +84,7 @@ public final class Payload {
 
     /** Appends a region of a file. Runs {@code release} when it has been sent or dropped. */
     public Payload add(FileChannel file, long position, long regionBytes, Runnable release) {
+        fileBytes += regionBytes;
         return add(new SegmentRegion(file, position, regionBytes, release), regionBytes);
     }
 
@@ -89,6 +100,19 @@ public final class Payload {
     /** Returns the size of the response in bytes, without the length prefix. */
     public long bytes() {
         return head.readableBytes() - LENGTH_BYTES + bytes;
+    }
+
+    /** Counts the memory of this payload until it has been sent or dropped. */
+    void chargeTo(MemoryBudget.Account responses, boolean hasTls) {
+        long encryptedBytes = hasTls ? Math.min(fileBytes, TlsTransport.MAX_BUFFERED_BYTES) : 0;
+        long overheadBytes = OVERHEAD_BYTES * (1L + (parts == null ? 0 : parts.size()));
+        memoryBytes = head.capacity() + bytes - fileBytes + encryptedBytes + overheadBytes;
+        account = responses;
+        responses.add(memoryBytes);
+    }
+
+    long memoryBytes() {
+        return memoryBytes;
     }
 
     /** Releases all parts. To be called if the payload will not be sent. */
@@ -127,6 +151,9 @@ public final class Payload {
 
     /** Called when the channel no longer uses any part. Runs the callbacks that release borrowed bytes. */
     void onSent() {
+        if (account != null) {
+            account.release(memoryBytes);
+        }
         if (releases != null) {
             releases.forEach(Runnable::run);
         }

@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -25,7 +24,7 @@ final class PendingLogins {
     private final SecuredHandler.LoginLimits limits;
     private final Map<Connection, Future<?>> timeouts = new HashMap<>();
     private final Map<InetAddress, Set<Connection>> byAddress = new LinkedHashMap<>();
-    private final Set<Connection> largeSenders = new HashSet<>();
+    private final Set<Connection> largeSenders = new LinkedHashSet<>();
 
     PendingLogins(SecuredHandler.LoginLimits limits) {
         this.limits = limits;
@@ -67,12 +66,20 @@ final class PendingLogins {
                     + limits.maxFrameBytes() + " (sasl.server.max.receive.size)";
         }
         if (frameBytes > SMALL_FRAME_BYTES && !largeSenders.contains(connection)) {
-            if (largeSenders.size() == MAX_LARGE_SENDERS) {
-                return MAX_LARGE_SENDERS + " other connections are sending large requests before their login";
-            }
             largeSenders.add(connection);
+            if (largeSenders.size() > MAX_LARGE_SENDERS) {
+                Connection oldest = Collections.max(largeSenders, Comparator.comparingLong(this::largeSendersBeside));
+                largeSenders.remove(oldest);
+                oldest.close(MAX_LARGE_SENDERS + " other connections are sending large requests before their login");
+            }
         }
         return null;
+    }
+
+    private long largeSendersBeside(Connection connection) {
+        return largeSenders.stream()
+                .filter(other -> other.address().equals(connection.address()))
+                .count();
     }
 
     /** Removes a connection that has logged in or was closed. Further calls have no effect. */

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may complete it, once. The event loop writes the response when all earlier ones are complete.
  */
 public final class PendingResponse {
+    /** What a request or a response may take even if its client has used up its share. */
+    private static final int SMALL_BYTES = 16 << 10;
+
     private static final VarHandle PAYLOAD;
 
     static {
@@ -24,6 +27,7 @@ public final class PendingResponse {
     }
 
     private final Connection connection;
+    private final ClientShare share;
     private final int frameBytes;
     private final AtomicBoolean isBudgetReleased = new AtomicBoolean();
 
@@ -32,9 +36,44 @@ public final class PendingResponse {
     @SuppressWarnings("UnusedVariable")
     private volatile @Nullable Payload payload;
 
-    PendingResponse(Connection connection, int frameBytes) {
+    /** Owned by the event loop. */
+    private long heapBytes;
+
+    PendingResponse(Connection connection, ClientShare share, int frameBytes) {
+        this.share = share;
         this.connection = connection;
         this.frameBytes = frameBytes;
+    }
+
+    /**
+     * Counts heap that the request keeps until its response. Returns false, and counts nothing, if the client has used up
+     * its share. Must be called on the event loop, before the response is complete.
+     */
+    public boolean tryHold(long bytes) {
+        if (heapBytes + bytes > SMALL_BYTES && !share.heap().hasRoom()) {
+            return false;
+        }
+        // Nothing would release the bytes if the connection has closed.
+        if (payload == null) {
+            heapBytes += bytes;
+            share.heap().add(bytes);
+        }
+        return true;
+    }
+
+    /** Counts heap as {@link #tryHold} does, and closes the connection if that fails. */
+    public boolean holdOrClose(long bytes) {
+        boolean isHeld = tryHold(bytes);
+        if (!isHeld) {
+            connection.close("the waiting requests of " + share.name()
+                    + " have used up its share of the heap; send fewer, or give the broker more heap (-Xmx)");
+        }
+        return isHeld;
+    }
+
+    /** Returns whether the response may contain copies of what could also be sent from a file. Thread-safe. */
+    public boolean hasSpareMemory() {
+        return !share.responses().holdsMoreThan(0.25);
     }
 
     /**
@@ -43,6 +82,14 @@ public final class PendingResponse {
      * @throws IllegalStateException if a response was sent already
      */
     public void send(Payload payload) {
+        // No further requests of this client are being read, but those that were waiting still get their responses.
+        boolean isOverdrawn = share.responses().holdsMoreThan(1.25);
+        payload.chargeTo(share.responses(), connection.hasTls());
+        if (isOverdrawn && payload.memoryBytes() >= SMALL_BYTES) {
+            payload.release();
+            connection.close("the unread responses of " + share.name() + " exceed queued.max.response.bytes");
+            return;
+        }
         Payload before = (Payload) PAYLOAD.compareAndExchange(this, null, payload);
         if (before == null) {
             connection.onResponseCompleted();
@@ -71,6 +118,12 @@ public final class PendingResponse {
         return payload;
     }
 
+    /** Returns the memory of the response if it is complete, and otherwise 0. */
+    long memoryBytes() {
+        Payload complete = payload;
+        return complete == null ? 0 : complete.memoryBytes();
+    }
+
     int frameBytes() {
         return frameBytes;
     }
@@ -81,8 +134,14 @@ public final class PendingResponse {
      */
     public void releaseFrameBudget() {
         if (!isBudgetReleased.getAndSet(true)) {
-            connection.budget().release(frameBytes);
+            share.requests().release(frameBytes);
         }
+    }
+
+    /** Releases all memory that is counted for the request. Called once, on the event loop. */
+    void releaseRequest() {
+        releaseFrameBudget();
+        share.heap().release(heapBytes);
     }
 
     /**
@@ -114,7 +173,7 @@ public final class PendingResponse {
         @Override
         public void operationComplete(ChannelFuture future) {
             payload.onSent();
-            connection.onResponseWritten(bytes);
+            connection.onResponseWritten(bytes, payload.memoryBytes());
         }
     }
 }

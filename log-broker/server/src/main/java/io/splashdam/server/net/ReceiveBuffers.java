@@ -18,7 +18,11 @@ final class ReceiveBuffers extends DefaultMaxMessagesRecvByteBufAllocator {
 
     private final FrameAssembler assembler;
 
-    ReceiveBuffers(FrameAssembler assembler) {
+    /** Only bytes that are not encrypted can be received directly into their frame. */
+    private final boolean isEncrypted;
+
+    ReceiveBuffers(FrameAssembler assembler, boolean isEncrypted) {
+        this.isEncrypted = isEncrypted;
         this.assembler = assembler;
     }
 
@@ -35,7 +39,9 @@ final class ReceiveBuffers extends DefaultMaxMessagesRecvByteBufAllocator {
 
         @Override
         public ByteBuf allocate(ByteBufAllocator allocator) {
-            return assembler.receiveBuffer(allocator, chunkBytes);
+            return isEncrypted
+                    ? assembler.newChunk(allocator, chunkBytes)
+                    : assembler.receiveBuffer(allocator, chunkBytes);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.splashdam.server.net;
 
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -9,11 +10,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces the limits that all listeners of a broker share: the number of connections ({@code max.connections}), the
- * number of connections from one address ({@code max.connections.per.ip}), and the memory for requests in flight
- * ({@code queued.max.request.bytes}). Thread-safe.
+ * number of connections from one address ({@code max.connections.per.ip}), and the memory for requests and responses in
+ * flight. Each client has a {@link ClientShare} of them. Thread-safe.
  */
 public final class SharedLimits {
-    private final FrameBudget budget;
+    /** Decoded requests that wait, and by default unread responses too, get a fifth of the heap. */
+    private static final long FIFTH_OF_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 5;
+
+    /** A connection with TLS needs up to a quarter of this in the heap, and as much for its buffers. */
+    private static final long HEAP_BYTES_PER_LOGIN = 64 << 10;
+
+    private static final int MIN_CONNECTIONS_PER_USER = 32;
+
+    private final MemoryBudget requests;
+    private final MemoryBudget responses;
+    private final MemoryBudget heap = new MemoryBudget(FIFTH_OF_HEAP_BYTES);
+
+    /** The clients by name. Guarded by this object, like {@link #loginCount}. */
+    private final Map<String, Client> clients = new HashMap<>();
+
+    private int loginCount;
     private final AtomicInteger accepted = new AtomicInteger();
     private final ConcurrentMap<InetAddress, Integer> acceptedByIp = new ConcurrentHashMap<>();
     private volatile int maxConnections;
@@ -28,11 +44,32 @@ public final class SharedLimits {
         String admit(InetAddress from, int port);
     }
 
-    /** Creates the limits from the settings of a broker's first listener. */
+    private static final class Client {
+        final ClientShare share;
+        final boolean isUser;
+        int connectionCount;
+
+        Client(ClientShare share, boolean isUser) {
+            this.share = share;
+            this.isUser = isUser;
+        }
+    }
+
+    /** Creates the limits from the settings of a broker's first listener, with the default limit for responses. */
     public SharedLimits(ListenerSettings settings) {
+        this(settings, FIFTH_OF_HEAP_BYTES);
+    }
+
+    /**
+     * Creates the limits.
+     *
+     * @param maxResponseBytes {@code queued.max.response.bytes}
+     */
+    public SharedLimits(ListenerSettings settings, long maxResponseBytes) {
         this.maxConnections = settings.maxConnections();
         this.maxConnectionsPerIp = settings.maxConnectionsPerIp();
-        this.budget = new FrameBudget(settings.maxHeldBytes());
+        this.requests = new MemoryBudget(settings.maxHeldBytes());
+        this.responses = new MemoryBudget(maxResponseBytes);
     }
 
     /**
@@ -68,7 +105,21 @@ public final class SharedLimits {
 
     /** Returns the bytes of all requests in flight, of all connections. */
     public long heldBytes() {
-        return budget.heldBytes();
+        return requests.heldBytes();
+    }
+
+    /** Reports the use and the limit of each kind of memory, and of the connections of users. */
+    public synchronized void report(Usage usage) {
+        usage.of("queued.max.request.bytes", requests.heldBytes(), requests.limitBytes());
+        usage.of("queued.max.response.bytes", responses.heldBytes(), responses.limitBytes());
+        usage.of("decoded requests", heap.heldBytes(), heap.limitBytes());
+        usage.of("logged-in connections", loginCount, maxLogins());
+    }
+
+    /** Receives the use of a limited resource. */
+    public interface Usage {
+        /** Called once for each limit. */
+        void of(String name, long used, long limit);
     }
 
     /**
@@ -93,7 +144,42 @@ public final class SharedLimits {
         acceptedByIp.computeIfPresent(from, (ip, open) -> open == 1 ? null : open - 1);
     }
 
-    FrameBudget budget() {
-        return budget;
+    /** Returns a share for a connection that has not logged in yet. */
+    ClientShare newShare(String name) {
+        return new ClientShare(name, requests, responses, heap);
+    }
+
+    /** Adds a connection to the client of an address, until {@link #leave} is called. */
+    synchronized ClientShare join(InetAddress address) {
+        return join(address.getHostAddress(), false);
+    }
+
+    /** Adds a connection to the client of a user. Returns null if the user has seven eighths of what the others leave. */
+    synchronized @Nullable ClientShare join(String user) {
+        Client known = clients.get(user);
+        int own = known == null ? 0 : known.connectionCount;
+        long available = maxLogins() - (loginCount - own);
+        return own < Math.max(MIN_CONNECTIONS_PER_USER, available - available / 8) ? join(user, true) : null;
+    }
+
+    private ClientShare join(String name, boolean isUser) {
+        Client client = clients.computeIfAbsent(name, absent -> new Client(newShare(name), isUser));
+        client.connectionCount++;
+        loginCount += isUser ? 1 : 0;
+        return client.share;
+    }
+
+    private long maxLogins() {
+        return Math.min(maxConnections, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LOGIN);
+    }
+
+    synchronized void leave(ClientShare share) {
+        Client client = clients.get(share.name());
+        if (client != null) {
+            loginCount -= client.isUser ? 1 : 0;
+            if (--client.connectionCount == 0) {
+                clients.remove(share.name());
+            }
+        }
     }
 }

@@ -247,14 +247,10 @@ public final class SocketListener implements Supervised, AutoCloseable {
             return;
         }
         channels.add(channel);
-        FrameAssembler assembler = new FrameAssembler(settings.maxFrameBytes(), limits.budget());
-        Connection connection = new Connection(channel, this, assembler);
+        Connection connection = new Connection(channel, this);
         boolean hasTls =
                 handler instanceof SecuredHandler secured && TlsTransport.install(channel, connection, secured);
-        if (!hasTls) {
-            // Only bytes that are not encrypted can be received directly into their frame.
-            channel.config().setRecvByteBufAllocator(new ReceiveBuffers(assembler));
-        }
+        connection.prepareTransport(hasTls);
         channel.pipeline().addLast(new ConnectionHandler(this, connection));
     }
 
@@ -264,7 +260,7 @@ public final class SocketListener implements Supervised, AutoCloseable {
         tick++;
         long now = tick;
         for (Connection connection : connections) {
-            if (connection.isIdle(now, tickMs)) {
+            if (connection.needsSweep(now, tickMs)) {
                 connection.execute(() -> connection.sweep(now, tickMs));
             }
         }
@@ -272,10 +268,16 @@ public final class SocketListener implements Supervised, AutoCloseable {
 
     // ---- Called by connections
 
+    boolean isClosing() {
+        return isClosing;
+    }
+
     void opened(Connection connection) {
         connections.add(connection);
         if (logins != null) {
             connection.beginLogin(logins);
+        } else {
+            connection.loggedIn(Connection.ANONYMOUS);
         }
         handler.onOpen(connection);
         if (isClosing) {
@@ -297,8 +299,8 @@ public final class SocketListener implements Supervised, AutoCloseable {
         return handler;
     }
 
-    FrameBudget budget() {
-        return limits.budget();
+    SharedLimits limits() {
+        return limits;
     }
 
     RepeatLog log() {

@@ -23,6 +23,9 @@ import javax.net.ssl.SSLException;
 final class TlsTransport extends ChunkedWriteHandler {
     private static final int CHUNK_BYTES = 64 << 10;
 
+    /** How much of a file is in memory while the socket has no room. */
+    static final int MAX_BUFFERED_BYTES = 3 * CHUNK_BYTES;
+
     /** Limits how long a client that does not read can delay the closing of its connection. */
     private static final long CLOSE_TIMEOUT_MS = 100;
 

@@ -4,7 +4,7 @@
  *
  * <pre>
  *  socket ─► FrameAssembler ─frame─► Connection ─► FrameHandler.onFrame ─► pending response ─┐ (any thread, any order)
- *                 │ FrameBudget          │ pending responses: first in, first out             │
+ *                 │ MemoryBudget         │ pending responses: first in, first out             │
  *  socket ◄───────┴───── Payload ◄───────┘◄──────────────────── send(payload) ────────────────┘
  * </pre>
  *
@@ -12,8 +12,8 @@
  * otherwise.
  *
  * <p>A connection's socket is not read while the connection is paused, while it has too many requests or request bytes
- * in flight, while the client does not read its responses, or while the memory for the requests of all connections is
- * used up. TCP flow control then slows down the sender.
+ * in flight, while the client does not read its responses, or while its client has used up its share of the memory or of
+ * the event loop ({@code ClientShare}). TCP flow control then slows down the sender.
  *
  * <p>Requests and responses are prefixed with their length: four bytes, big-endian. The prefix of a response is written
  * here.

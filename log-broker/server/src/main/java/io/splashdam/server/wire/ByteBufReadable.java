@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * is allocated for it. Returned values do not depend on the frame, except those of {@link #records}.
  */
 final class ByteBufReadable implements Readable {
+    /** Unknown tagged fields need no memory, but the largest frame has room for 50 million. */
+    private static final int MAX_SKIPPED_TAGS = 1_000_000;
+
     private final ByteBuf frame;
+    private int tags;
 
     ByteBufReadable(ByteBuf frame) {
         this.frame = frame;
@@ -161,6 +165,9 @@ final class ByteBufReadable implements Readable {
             return;
         }
         for (int left = readUnsignedVarint(); left != 0; left--) {
+            if (++tags > MAX_SKIPPED_TAGS) {
+                throw new MalformedRequestException("it has more than " + MAX_SKIPPED_TAGS + " tagged fields");
+            }
             readUnsignedVarint();
             frame.skipBytes(checkLength(readUnsignedVarint()));
         }

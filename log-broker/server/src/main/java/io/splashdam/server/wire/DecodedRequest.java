@@ -2,19 +2,19 @@ package io.splashdam.server.wire;
 
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Represents the result of decoding a frame. */
+/** Represents the result of decoding a frame. {@code heapBytes} estimates what a request needs while it is in flight. */
 public sealed interface DecodedRequest {
     /**
      * Represents a Produce request (key 0). Its records are slices of the frame, which must not be released while they
      * are used.
      */
-    record Produce(RequestHeader header, ProduceRequest request) implements DecodedRequest {}
+    record Produce(RequestHeader header, ProduceRequest request, long heapBytes) implements DecodedRequest {}
 
     /** Represents a Fetch request (key 1). Does not need the frame. */
-    record Fetch(RequestHeader header, FetchRequest request) implements DecodedRequest {}
+    record Fetch(RequestHeader header, FetchRequest request, long heapBytes) implements DecodedRequest {}
 
     /** Represents a request of any other API, decoded by the codec's generated classes. Does not need the frame. */
-    record Request(RequestHeader header, ApiMessage body) implements DecodedRequest {}
+    record Request(RequestHeader header, ApiMessage body, long heapBytes) implements DecodedRequest {}
 
     /**
      * Represents an ApiVersions request of an unsupported version.

@@ -25,8 +25,7 @@ final class FetchRequestReader {
     private final ByteBufReadable in;
     private final short version;
     private final boolean isFlexible;
-    private final int maxPartitions;
-    private int partitionCount;
+    private final HeapEstimate heap;
 
     // Fields that may be set by tagged fields
     private @Nullable String clusterId;
@@ -35,15 +34,15 @@ final class FetchRequestReader {
     private UUID directoryId = RequestedTopic.NO_ID;
     private long highWatermark = FetchRequest.HIGH_WATERMARK_UNSUPPORTED;
 
-    private FetchRequestReader(ByteBufReadable in, short version, int maxPartitions) {
-        this.maxPartitions = maxPartitions;
+    private FetchRequestReader(ByteBufReadable in, short version, HeapEstimate heap) {
+        this.heap = heap;
         this.in = in;
         this.version = version;
         this.isFlexible = version >= FetchRequest.FIRST_FLEXIBLE;
     }
 
-    static FetchRequest read(ByteBufReadable in, short version, int maxPartitions) {
-        return new FetchRequestReader(in, version, maxPartitions).read();
+    static FetchRequest read(ByteBufReadable in, short version, HeapEstimate heap) {
+        return new FetchRequestReader(in, version, heap).read();
     }
 
     private FetchRequest read() {
@@ -82,7 +81,7 @@ final class FetchRequestReader {
         List<FetchRequest.FetchPartition> partitions = new ArrayList<>(4);
         for (int topics = in.count(isFlexible, LEAST_TOPIC_BYTES); topics > 0; topics--) {
             RequestedTopic topic = topic();
-            for (int left = countPartitions(LEAST_PARTITION_BYTES); left > 0; left--) {
+            for (int left = countPartitions(topic, LEAST_PARTITION_BYTES); left > 0; left--) {
                 partitions.add(partition(topic));
             }
             in.skipTags(isFlexible);
@@ -122,7 +121,7 @@ final class FetchRequestReader {
         List<FetchRequest.ForgottenPartition> forgotten = new ArrayList<>(4);
         for (; topics > 0; topics--) {
             RequestedTopic topic = topic();
-            for (int left = countPartitions(INDEX_BYTES); left > 0; left--) {
+            for (int left = countPartitions(topic, INDEX_BYTES); left > 0; left--) {
                 forgotten.add(new FetchRequest.ForgottenPartition(topic, in.readInt()));
             }
             in.skipTags(isFlexible);
@@ -130,12 +129,9 @@ final class FetchRequestReader {
         return forgotten;
     }
 
-    private int countPartitions(int leastBytes) {
+    private int countPartitions(RequestedTopic topic, int leastBytes) {
         int count = in.count(isFlexible, leastBytes);
-        partitionCount += count;
-        if (partitionCount > maxPartitions) {
-            throw RequestDecoder.tooMany(maxPartitions, "partitions");
-        }
+        heap.addPartitions(topic, count);
         return count;
     }
 

@@ -23,7 +23,7 @@ final class ProduceRequestReader {
 
     private ProduceRequestReader() {}
 
-    static ProduceRequest read(ByteBufReadable in, short version) {
+    static ProduceRequest read(ByteBufReadable in, short version, HeapEstimate heap) {
         boolean isFlexible = version >= ProduceRequest.FIRST_FLEXIBLE;
         boolean isById = version >= ProduceRequest.FIRST_WITH_TOPIC_IDS;
         String transactionalId = in.nullableString(isFlexible);
@@ -37,6 +37,7 @@ final class ProduceRequestReader {
             if (partitions.size() + count > MAX_PARTITIONS) {
                 throw new MalformedRequestException("it has more than " + MAX_PARTITIONS + " partitions");
             }
+            heap.addPartitions(topic, count);
             for (int left = count; left > 0; left--) {
                 partitions.add(new ProduceRequest.ProducePartition(topic, in.readInt(), in.records(isFlexible)));
                 in.skipTags(isFlexible);

@@ -1,7 +1,10 @@
 package io.splashdam.server.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.splashdam.server.net.Frame;
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Decodes frames to requests. Thread-safe. */
@@ -12,22 +15,32 @@ public final class RequestDecoder {
      */
     public static final int MAX_DECODED_BYTES = 8 << 20;
 
-    /** Requests are decoded before they are authorized. A field and its part of the response take up to about 100 bytes. */
-    private static final int HEAP_BYTES_PER_FIELD = 512;
-
-    private static final int FIELDS_PER_FETCHED_PARTITION = 2;
+    /** The heap that one request may need by its estimate. Requests are decoded before they are authorized. */
+    public static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     private final SupportedApis apis;
-    private final int maxFields;
+    private final long maxHeapBytes;
 
-    /** Creates a decoder that accepts the given APIs, and as many fields in a request as the heap can hold. */
+    /** Creates a decoder that accepts the given APIs. */
     public RequestDecoder(SupportedApis apis) {
-        this(apis, (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_FIELD));
+        this(apis, MAX_HEAP_BYTES);
     }
 
-    RequestDecoder(SupportedApis apis, int maxFields) {
+    RequestDecoder(SupportedApis apis, long maxHeapBytes) {
         this.apis = apis;
-        this.maxFields = maxFields;
+        this.maxHeapBytes = maxHeapBytes;
+    }
+
+    /**
+     * Estimates the heap for the body of a request of any API, before another decoder reads it without limits.
+     *
+     * @throws RuntimeException if the body is malformed or needs more than {@code maxHeapBytes}
+     */
+    public static long estimateHeap(short apiKey, short version, ByteBuffer body, long maxHeapBytes) {
+        var heap = new HeapEstimate(maxHeapBytes);
+        var in = new CountingReadable(new ByteBufReadable(Unpooled.wrappedBuffer(body)), heap);
+        ApiMessageType.fromApiKey(apiKey).newRequest().read(in, version);
+        return heap.bytes();
     }
 
     /**
@@ -68,22 +81,18 @@ public final class RequestDecoder {
     private DecodedRequest decode(KafkaApi api, ByteBufReadable in) {
         RequestHeader header = header(api, in);
         short version = header.version();
+        var heap = new HeapEstimate(maxHeapBytes);
+        heap.add(header.clientId() == null ? 0 : header.clientId().length(), "fields");
         return switch (api) {
-            case PRODUCE -> new DecodedRequest.Produce(header, ProduceRequestReader.read(in, version));
-            case FETCH ->
-                new DecodedRequest.Fetch(
-                        header, FetchRequestReader.read(in, version, maxFields / FIELDS_PER_FETCHED_PARTITION));
+            case PRODUCE ->
+                new DecodedRequest.Produce(header, ProduceRequestReader.read(in, version, heap), heap.bytes());
+            case FETCH -> new DecodedRequest.Fetch(header, FetchRequestReader.read(in, version, heap), heap.bytes());
             default -> {
                 ApiMessage body = api.newRequest();
-                body.read(new CountingReadable(in, maxFields), version);
-                yield new DecodedRequest.Request(header, body);
+                body.read(new CountingReadable(in, heap), version);
+                yield new DecodedRequest.Request(header, body, heap.bytes());
             }
         };
-    }
-
-    static MalformedRequestException tooMany(int limit, String what) {
-        return new MalformedRequestException("it has more than " + limit + " " + what
-                + "; send smaller requests, or give the broker more heap (-Xmx)");
     }
 
     private static RequestHeader header(KafkaApi api, ByteBufReadable in) {

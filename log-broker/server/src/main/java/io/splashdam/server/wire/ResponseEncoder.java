@@ -17,7 +17,12 @@ public final class ResponseEncoder {
      * @param header the header of the request
      */
     public static Payload encode(RequestHeader header, ApiMessage response) {
-        return encode(header, response, header.version());
+        try {
+            return encode(header, response, header.version());
+        } catch (RuntimeException perhapsTooLong) {
+            ResponseErrors.shortenMessages(response);
+            return encode(header, response, header.version());
+        }
     }
 
     static Payload encode(RequestHeader header, ApiMessage response, short bodyVersion) {

@@ -1,6 +1,5 @@
 package io.splashdam.server.wire;
 
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Not used for Produce and Fetch, which report their errors themselves.
  */
 public final class ResponseErrors {
+    private static final int MAX_MESSAGE_CHARS = 1_000;
+
     private static final ClassValue<Getters> GETTERS = new ClassValue<>() {
         @Override
         protected Getters computeValue(Class<?> type) {
@@ -31,9 +32,11 @@ public final class ResponseErrors {
         void onError(short errorCode);
     }
 
-    private record Getters(@Nullable Method errorCode, List<Method> lists) {
+    private record Getters(
+            @Nullable Method errorCode, @Nullable Method errorMessage, List<Method> lists) {
         static Getters of(Class<?> type) {
             Method errorCode = null;
+            Method errorMessage = null;
             List<Method> lists = new ArrayList<>();
             for (Method method : type.getDeclaredMethods()) {
                 if (method.getParameterCount() != 0 || method.isSynthetic()) {
@@ -41,44 +44,63 @@ public final class ResponseErrors {
                 }
                 if (method.getName().equals("errorCode") && method.getReturnType() == short.class) {
                     errorCode = method;
+                } else if (method.getName().equals("errorMessage")) {
+                    errorMessage = method;
                 } else if (Collection.class.isAssignableFrom(method.getReturnType())
                         && !method.getName().equals("unknownTaggedFields")) {
                     lists.add(method);
                 }
             }
-            return new Getters(errorCode, lists);
+            return new Getters(errorCode, errorMessage, lists);
         }
     }
 
     /** Calls {@code visitor} for each error in {@code response}. */
     public static void visit(ApiMessage response, Visitor visitor) {
-        try {
-            visitAll(response, visitor);
-        } catch (IllegalAccessException | InvocationTargetException e) {
-            throw new IllegalStateException("Expected getters of " + response.getClass() + " that can be called", e);
-        }
-    }
-
-    private static void visitAll(Message message, Visitor visitor)
-            throws IllegalAccessException, InvocationTargetException {
-        Getters getters = GETTERS.get(message.getClass());
-        Method errorCode = getters.errorCode();
-        if (errorCode != null) {
-            short code = (short) errorCode.invoke(message);
+        forEachPart(response, (part, getters) -> {
+            Method errorCode = getters.errorCode();
+            short code = errorCode == null ? 0 : (short) errorCode.invoke(part);
             if (code != 0) {
                 visitor.onError(code);
             }
-        }
-        for (Method list : getters.lists()) {
-            if (list.invoke(message) instanceof Collection<?> elements) {
-                for (Object element : elements) {
-                    if (!(element instanceof Message part)) {
-                        // A list of numbers or strings contains no errors.
-                        break;
+        });
+    }
+
+    /** Shortens error messages that quote such long names of the request that they cannot be encoded. */
+    static void shortenMessages(ApiMessage response) {
+        forEachPart(response, (part, getters) -> {
+            Method errorMessage = getters.errorMessage();
+            if (errorMessage != null
+                    && errorMessage.invoke(part) instanceof String text
+                    && text.length() > MAX_MESSAGE_CHARS) {
+                part.getClass()
+                        .getMethod("setErrorMessage", String.class)
+                        .invoke(part, text.substring(0, MAX_MESSAGE_CHARS) + "…");
+            }
+        });
+    }
+
+    private interface PartAction {
+        void apply(Message part, Getters getters) throws ReflectiveOperationException;
+    }
+
+    private static void forEachPart(Message message, PartAction action) {
+        Getters getters = GETTERS.get(message.getClass());
+        try {
+            action.apply(message, getters);
+            for (Method list : getters.lists()) {
+                if (list.invoke(message) instanceof Collection<?> elements) {
+                    for (Object element : elements) {
+                        if (!(element instanceof Message part)) {
+                            // A list of numbers or strings contains no errors.
+                            break;
+                        }
+                        forEachPart(part, action);
                     }
-                    visitAll(part, visitor);
                 }
             }
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Expected getters of " + message.getClass() + " that can be called", e);
         }
     }
 }

@@ -83,7 +83,7 @@ class ClusterResponsesTest {
             ApiMessageType api = ApiMessageType.fromApiKey((short) key);
             for (short version = 0; version <= api.highestSupportedVersion(false); version++) {
                 ApiMessage response = forwarded
-                        .handle(requestOf(api), new RequestContext(version, "", "", all, RequestThrottle.NONE))
+                        .handle(requestOf(api), new RequestContext(version, "", "", all, RequestThrottle.NONE, null))
                         .toCompletableFuture()
                         .join();
 

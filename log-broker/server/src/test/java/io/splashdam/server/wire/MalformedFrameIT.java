@@ -13,7 +13,7 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 class MalformedFrameIT {
-    private static final RequestDecoder DECODER = new RequestDecoder(SupportedApis.ALL, Integer.MAX_VALUE);
+    private static final RequestDecoder DECODER = new RequestDecoder(SupportedApis.ALL, Long.MAX_VALUE);
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /**

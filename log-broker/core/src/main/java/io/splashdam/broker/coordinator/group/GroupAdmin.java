@@ -5,6 +5,7 @@ import io.splashdam.broker.config.ConsumerGroupConfig;
 import io.splashdam.broker.coordinator.CoordinatorRuntime;
 import io.splashdam.broker.coordinator.RequestSize;
 import io.splashdam.broker.coordinator.ShardPartitioner;
+import io.splashdam.broker.coordinator.Slices;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroupDescription;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,19 +37,16 @@ public final class GroupAdmin {
 
     /** Handles DescribeGroups. Returns one description for each group, in the order of the request. */
     public CompletionStage<List<GroupDescription>> describeGroups(List<String> groupIds) {
-        List<CompletionStage<GroupDescription>> parts = new ArrayList<>(groupIds.size());
-        for (String groupId : groupIds) {
+        return Slices.map(groupIds, groupId -> {
             if (embeddedMembers.containsValue(groupId)) {
-                parts.add(CompletableFuture.completedFuture(GroupDescription.ofEmbeddedMember(groupId)));
-                continue;
+                return CompletableFuture.completedFuture(GroupDescription.ofEmbeddedMember(groupId));
             }
-            parts.add(runtime.submit(
+            return runtime.submit(
                     partitioner.partitionFor(groupId),
                     RequestSize.BASE_BYTES,
                     (shard, pendingRequest, now) -> shard.describe(groupId, pendingRequest),
-                    error -> GroupDescription.failed(error, groupId)));
-        }
-        return all(parts);
+                    error -> GroupDescription.failed(error, groupId));
+        });
     }
 
     /** Makes {@link #describeGroups} report a member that runs in this process, until the returned action is run. */
@@ -60,38 +58,32 @@ public final class GroupAdmin {
 
     /** Handles ConsumerGroupDescribe. Returns one description for each group, in the order of the request. */
     public CompletionStage<List<ConsumerGroupDescription>> describeConsumerGroups(List<String> groupIds) {
-        List<CompletionStage<ConsumerGroupDescription>> parts = new ArrayList<>(groupIds.size());
-        for (String groupId : groupIds) {
+        return Slices.map(groupIds, groupId -> {
             if (groupId.isEmpty()) {
-                parts.add(CompletableFuture.completedFuture(ConsumerGroupDescription.failed(
-                        ErrorCode.INVALID_GROUP_ID, "The group id must not be empty.", groupId)));
-                continue;
+                return CompletableFuture.completedFuture(ConsumerGroupDescription.failed(
+                        ErrorCode.INVALID_GROUP_ID, "The group id must not be empty.", groupId));
             }
-            parts.add(runtime.submit(
+            return runtime.submit(
                     partitioner.partitionFor(groupId),
                     RequestSize.BASE_BYTES,
                     (shard, pendingRequest, now) ->
                             shard.describeConsumers(groupId, config.assignors().get(0), pendingRequest),
-                    error -> ConsumerGroupDescription.failed(error, null, groupId)));
-        }
-        return all(parts);
+                    error -> ConsumerGroupDescription.failed(error, null, groupId));
+        });
     }
 
     /** Handles StreamsGroupDescribe. Returns one description for each group, in the order of the request. */
     public CompletionStage<List<StreamsGroupDescription>> describeStreamsGroups(List<String> groupIds) {
-        List<CompletionStage<StreamsGroupDescription>> parts = new ArrayList<>(groupIds.size());
-        for (String groupId : groupIds) {
-            parts.add(
-                    groupId.isEmpty()
-                            ? CompletableFuture.completedFuture(
-                                    StreamsGroupDescription.failed(ErrorCode.INVALID_GROUP_ID, null, groupId))
-                            : runtime.submit(
-                                    partitioner.partitionFor(groupId),
-                                    RequestSize.BASE_BYTES,
-                                    (shard, pendingRequest, now) -> shard.describeStreams(groupId, pendingRequest),
-                                    error -> StreamsGroupDescription.failed(error, null, groupId)));
-        }
-        return all(parts);
+        return Slices.map(
+                groupIds,
+                groupId -> groupId.isEmpty()
+                        ? CompletableFuture.completedFuture(
+                                StreamsGroupDescription.failed(ErrorCode.INVALID_GROUP_ID, null, groupId))
+                        : runtime.submit(
+                                partitioner.partitionFor(groupId),
+                                RequestSize.BASE_BYTES,
+                                (shard, pendingRequest, now) -> shard.describeStreams(groupId, pendingRequest),
+                                error -> StreamsGroupDescription.failed(error, null, groupId)));
     }
 
     /**
@@ -107,7 +99,8 @@ public final class GroupAdmin {
                 error -> new ListGroupsResponse(error, List.of()));
         Set<String> wantedStates = lowerCase(states);
         Set<String> wantedTypes = lowerCase(types);
-        return all(parts).thenApply(responses -> merged(responses, wantedStates, wantedTypes));
+        return Slices.gather(new ArrayList<>(), parts)
+                .thenApply(responses -> merged(responses, wantedStates, wantedTypes));
     }
 
     private static Set<String> lowerCase(Set<String> names) {
@@ -138,15 +131,13 @@ public final class GroupAdmin {
      * the request.
      */
     public CompletionStage<List<ErrorCode>> deleteGroups(List<String> groupIds) {
-        List<CompletionStage<ErrorCode>> parts = new ArrayList<>(groupIds.size());
-        for (String groupId : groupIds) {
-            parts.add(runtime.submit(
-                    partitioner.partitionFor(groupId),
-                    RequestSize.BASE_BYTES,
-                    (shard, pendingRequest, now) -> shard.delete(groupId, pendingRequest, now),
-                    error -> error));
-        }
-        return all(parts);
+        return Slices.map(
+                groupIds,
+                groupId -> runtime.submit(
+                        partitioner.partitionFor(groupId),
+                        RequestSize.BASE_BYTES,
+                        (shard, pendingRequest, now) -> shard.delete(groupId, pendingRequest, now),
+                        error -> error));
     }
 
     /**
@@ -157,21 +148,10 @@ public final class GroupAdmin {
                 RequestSize.BASE_BYTES,
                 (shard, pendingRequest, now) -> shard.topicDeleted(topic, pendingRequest, now),
                 error -> error);
-        return all(parts)
+        return Slices.gather(new ArrayList<>(), parts)
                 .thenApply(errors -> errors.stream()
                         .filter(error -> !error.isNone())
                         .findFirst()
                         .orElse(ErrorCode.NONE));
-    }
-
-    private static <R> CompletionStage<List<R>> all(List<CompletionStage<R>> parts) {
-        CompletionStage<List<R>> gathered = CompletableFuture.completedFuture(new ArrayList<>(parts.size()));
-        for (CompletionStage<R> part : parts) {
-            gathered = gathered.thenCombine(part, (list, response) -> {
-                list.add(response);
-                return list;
-            });
-        }
-        return gathered;
     }
 }

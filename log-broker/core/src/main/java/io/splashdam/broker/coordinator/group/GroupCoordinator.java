@@ -1,8 +1,5 @@
 package io.splashdam.broker.coordinator.group;
 
-import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.limit.Budgets;
-import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
@@ -40,6 +37,9 @@ import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
 import io.splashdam.broker.coordinator.group.streams.StreamsRequestCheck;
+import io.splashdam.broker.limit.Budgets;
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.supervision.Supervised;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -94,7 +94,8 @@ public final class GroupCoordinator implements AutoCloseable {
         this.owner = Owner.NONE;
         this.runtime = new CoordinatorRuntime<>(
                 limits,
-                () -> new GroupShard(config, limits.maxDecisionBytes(), random, listener, images, GroupMemory.of(budgets)));
+                () -> new GroupShard(
+                        config, limits.maxDecisionBytes(), random, listener, images, GroupMemory.of(budgets)));
         this.admin = new GroupAdmin(runtime, partitioner, this.config);
     }
 
@@ -164,6 +165,11 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.isLoaded();
     }
 
+    /** Runs a task, which must not block, when the requests that are queued now have been decided. */
+    public void afterQueuedRequests(Runnable task) {
+        runtime.afterQueuedRequests(task);
+    }
+
     /** Returns the size in bytes of all waiting requests. {@code group.coordinator.pending.max.bytes} limits it. */
     public long pendingBytes() {
         return runtime.pendingBytes();
@@ -211,7 +217,8 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> claimMembers(shard, request.groupId()).join(request, pendingRequest, now),
+                (shard, pendingRequest, now) ->
+                        claimMembers(shard, request.groupId()).join(request, pendingRequest, now),
                 error -> JoinResponse.failed(error, request.memberId()));
     }
 
@@ -239,7 +246,8 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> claimMembers(shard, request.groupId()).sync(request, pendingRequest, now),
+                (shard, pendingRequest, now) ->
+                        claimMembers(shard, request.groupId()).sync(request, pendingRequest, now),
                 // The rebalance is lost with the former state, and clients do not expect the loading error here.
                 error -> SyncResponse.failed(
                         error == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS : error));
@@ -266,7 +274,8 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> claimMembers(shard, request.groupId()).consumerHeartbeat(request, pendingRequest, now),
+                (shard, pendingRequest, now) ->
+                        claimMembers(shard, request.groupId()).consumerHeartbeat(request, pendingRequest, now),
                 error -> ConsumerHeartbeatResponse.failed(error, null));
     }
 
@@ -293,7 +302,8 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> claimMembers(shard, request.groupId()).streamsHeartbeat(request, pendingRequest, now),
+                (shard, pendingRequest, now) ->
+                        claimMembers(shard, request.groupId()).streamsHeartbeat(request, pendingRequest, now),
                 error -> StreamsHeartbeatResponse.failed(error, null));
     }
 
@@ -333,7 +343,8 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> claimOffsets(shard, request.groupId()).commit(request, pendingRequest, now),
+                (shard, pendingRequest, now) ->
+                        claimOffsets(shard, request.groupId()).commit(request, pendingRequest, now),
                 error -> CommitResponse.failed(error, count));
     }
 
@@ -354,7 +365,8 @@ public final class GroupCoordinator implements AutoCloseable {
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) -> isStillOpen.getAsBoolean()
-                        ? claimOffsets(shard, request.groupId()).commitInTransaction(request, transaction, pendingRequest, now)
+                        ? claimOffsets(shard, request.groupId())
+                                .commitInTransaction(request, transaction, pendingRequest, now)
                         : Decision.respond(
                                 pendingRequest, CommitResponse.failed(ErrorCode.CONCURRENT_TRANSACTIONS, count)),
                 error -> CommitResponse.failed(error, count));
@@ -376,7 +388,8 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> claimOffsets(shard, request.groupId()).commitInTransaction(request, atomic, pendingRequest, now),
+                (shard, pendingRequest, now) -> claimOffsets(shard, request.groupId())
+                        .commitInTransaction(request, atomic, pendingRequest, now),
                 error -> CommitResponse.failed(error, count));
     }
 

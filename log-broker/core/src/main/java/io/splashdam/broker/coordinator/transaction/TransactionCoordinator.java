@@ -1,7 +1,5 @@
 package io.splashdam.broker.coordinator.transaction;
 
-import io.splashdam.broker.limit.Budget;
-import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.TransactionConfig;
@@ -16,6 +14,8 @@ import io.splashdam.broker.coordinator.ShardLog;
 import io.splashdam.broker.coordinator.ShardPartitioner;
 import io.splashdam.broker.coordinator.ShardTerm;
 import io.splashdam.broker.coordinator.ShardThread;
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.supervision.Supervised;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +121,11 @@ public final class TransactionCoordinator implements AutoCloseable {
     /** Returns whether all transactions were loaded from the log. */
     public boolean isLoaded() {
         return runtime.isLoaded();
+    }
+
+    /** Runs a task, which must not block, when the requests that are queued now have been decided. */
+    public void afterQueuedRequests(Runnable task) {
+        runtime.afterQueuedRequests(task);
     }
 
     /**

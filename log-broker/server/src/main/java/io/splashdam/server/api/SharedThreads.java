@@ -1,0 +1,61 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.server.net.Connection;
+import io.splashdam.server.wire.DecodedRequest;
+import java.util.List;
+import org.apache.kafka.common.message.ApiMessageType;
+import org.jspecify.annotations.Nullable;
+
+/** Knows which requests can keep a coordinator or the append thread busy. Thread-safe. */
+final class SharedThreads {
+    /** Commits up to this estimated size, which is about a hundred partitions, are always cheap. */
+    private static final long SMALL_BYTES = 64 << 10;
+
+    private final SharedThread groups;
+    private final SharedThread transactions;
+    private final SharedThread append;
+
+    SharedThreads(Broker broker) {
+        groups = new SharedThread(broker.groups()::afterQueuedRequests);
+        transactions = new SharedThread(broker.transactions()::afterQueuedRequests);
+        append = new SharedThread(task -> broker.ring().run(nowMs -> task.run()));
+    }
+
+    /** Runs {@code handle} at once, or when the client's previous expensive request has been decided. */
+    void admit(Connection connection, DecodedRequest.Request request, Runnable handle) {
+        SharedThread thread = threadOf(request);
+        if (thread == null) {
+            handle.run();
+        } else {
+            thread.admit(connection, handle);
+        }
+    }
+
+    void onClose(Connection connection) {
+        List.of(groups, transactions, append).forEach(thread -> thread.onClose(connection));
+    }
+
+    private @Nullable SharedThread threadOf(DecodedRequest.Request request) {
+        boolean isLarge = request.heapBytes() > SMALL_BYTES;
+        return switch (ApiMessageType.fromApiKey(request.header().apiKey())) {
+            case JOIN_GROUP,
+                    SYNC_GROUP,
+                    LEAVE_GROUP,
+                    CONSUMER_GROUP_HEARTBEAT,
+                    STREAMS_GROUP_HEARTBEAT,
+                    OFFSET_FETCH,
+                    OFFSET_DELETE,
+                    LIST_GROUPS,
+                    DESCRIBE_GROUPS,
+                    CONSUMER_GROUP_DESCRIBE,
+                    STREAMS_GROUP_DESCRIBE,
+                    DELETE_GROUPS -> groups;
+            case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> isLarge ? groups : null;
+            case LIST_TRANSACTIONS, DESCRIBE_TRANSACTIONS -> transactions;
+            case ADD_PARTITIONS_TO_TXN -> isLarge ? transactions : null;
+            case DESCRIBE_PRODUCERS -> append;
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,142 @@
+package io.splashdam.server.net;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOutboundBuffer;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes one connection wait while its client has used up its {@link ClientShare}, and finds out whether the connection
+ * keeps that share from being released. Owned by the event loop.
+ */
+final class Admission {
+    /** How long a frame may take to arrive while another client waits for its memory. */
+    private static final long CONTESTED_FRAME_MS = 3_000;
+
+    /** How long a client that has used up its share may leave responses unread. */
+    private static final long CONTESTED_RESPONSE_MS = 1_000;
+
+    private final Channel channel;
+    private final SharedLimits limits;
+    private final Turns turns;
+    private final Runnable retry;
+    private final Runnable onMemory;
+    private volatile ClientShare share;
+    private boolean isWaiting;
+    private int readAheadBytes;
+    private final Standstill frame = new Standstill();
+    private final Standstill responses = new Standstill();
+
+    /** Measures how long a value has been the same. */
+    private static final class Standstill {
+        private long value;
+        private long sinceMs = -1;
+
+        long durationMs(long current, long nowMs) {
+            if (current != value || sinceMs < 0) {
+                value = current;
+                sinceMs = nowMs;
+            }
+            return nowMs - sinceMs;
+        }
+    }
+
+    /** Creates the admission. It runs {@code advance} whenever the connection may try again. */
+    Admission(Connection connection, Channel channel, SharedLimits limits, ClientShare share, Runnable advance) {
+        this.channel = channel;
+        this.limits = limits;
+        this.share = share;
+        this.turns = new Turns(connection, share.queueOn(channel.eventLoop()));
+        this.retry = () -> {
+            isWaiting = false;
+            advance.run();
+        };
+        this.onMemory = () -> connection.execute(retry);
+    }
+
+    /** Returns the share of the connection's client. Thread-safe. */
+    ClientShare share() {
+        return share;
+    }
+
+    Turns turns() {
+        return turns;
+    }
+
+    boolean isWaiting() {
+        return isWaiting;
+    }
+
+    /** Returns whether the next frame may be processed. Otherwise begins to wait. */
+    boolean admit() {
+        if (!isWaiting && turns.isOver()) {
+            isWaiting = true;
+            turns.defer(retry);
+        } else if (!isWaiting && !share.responses().hasRoom()) {
+            isWaiting = true;
+            share.responses().await(0, onMemory);
+        }
+        return !isWaiting;
+    }
+
+    void awaitFrameMemory(int bytes) {
+        isWaiting = true;
+        share.requests().await(bytes, onMemory);
+    }
+
+    void countReadAhead(int bytes) {
+        if (bytes != readAheadBytes) {
+            share.readAheadBytes().addAndGet(bytes - readAheadBytes);
+            readAheadBytes = bytes;
+        }
+    }
+
+    /** Makes the connection part of another client, after its login. */
+    void moveTo(ClientShare other) {
+        leave();
+        share = other;
+        turns.moveTo(other.queueOn(channel.eventLoop()));
+        onMemory.run();
+    }
+
+    void leave() {
+        share.requests().stopWaiting(onMemory);
+        share.responses().stopWaiting(onMemory);
+        countReadAhead(0);
+        limits.leave(share);
+    }
+
+    /** Returns whether {@link #reasonToEvict} has to be checked. Thread-safe. */
+    boolean isContested() {
+        return !share.responses().hasRoom() || share.requests().blocksSmallerClient();
+    }
+
+    /** Returns why the connection must be closed to release memory, or null. */
+    @Nullable
+    String reasonToEvict(FrameAssembler assembler, long responseBytes, long writtenCount, long nowMs) {
+        if (assembler.holdsMemory()
+                && share.requests().blocksSmallerClient()
+                && frame.durationMs(assembler.frameCount(), nowMs) >= CONTESTED_FRAME_MS) {
+            return "its request arrives too slowly, and other clients wait for memory (queued.max.request.bytes)";
+        }
+        if (responseBytes >= MemoryBudget.SMALL_BYTES
+                && !share.responses().hasRoom()
+                && responses.durationMs(writeProgress(writtenCount), nowMs) >= CONTESTED_RESPONSE_MS) {
+            return "it does not read its responses, and " + share.name()
+                    + " has used up its share of queued.max.response.bytes";
+        }
+        return null;
+    }
+
+    /** Returns a number that changes whenever the socket has accepted bytes. */
+    private long writeProgress(long writtenCount) {
+        ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
+        return unsent == null
+                ? writtenCount
+                : Objects.hash(
+                        writtenCount,
+                        System.identityHashCode(unsent.current()),
+                        unsent.currentProgress(),
+                        unsent.totalPendingWriteBytes());
+    }
+}

@@ -1,0 +1,138 @@
+package io.splashdam.server.net;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits one kind of memory for all connections, and divides it among the clients. Thread-safe.
+ *
+ * <p>A client may hold seven eighths of what the others leave. So a single client can use most of the memory, but never
+ * all of it. Small reservations may use a further sixteenth, so that large ones of the same client do not block them.
+ */
+final class MemoryBudget {
+    /** The size of a small reservation. A client gets this much even if the limit is reached, so it can always log in. */
+    static final int SMALL_BYTES = 64 << 10;
+
+    private final long limitBytes;
+    private final AtomicLong totalBytes = new AtomicLong();
+    private final Set<Account> blocked = ConcurrentHashMap.newKeySet();
+
+    MemoryBudget(long limitBytes) {
+        this.limitBytes = limitBytes;
+    }
+
+    Account newAccount() {
+        return new Account();
+    }
+
+    long heldBytes() {
+        return totalBytes.get();
+    }
+
+    long limitBytes() {
+        return limitBytes;
+    }
+
+    /** Counts what one client holds. */
+    final class Account {
+        private final AtomicLong heldBytes = new AtomicLong();
+
+        /** Guarded by this object, because the connections of a client are on several event loops. */
+        private final Set<Runnable> waiting = new LinkedHashSet<>();
+
+        /** The smallest number of bytes that one of {@link #waiting} needs. */
+        private volatile int wantedBytes;
+
+        /** Reserves {@code bytes} if they are available. If nothing is reserved at all, any size is accepted. */
+        boolean tryReserve(int bytes) {
+            while (true) {
+                long total = totalBytes.get();
+                if (!fits(total, bytes)) {
+                    return false;
+                }
+                if (totalBytes.compareAndSet(total, total + bytes)) {
+                    heldBytes.addAndGet(bytes);
+                    return true;
+                }
+            }
+        }
+
+        /** Counts memory that is allocated already, even if it exceeds the share. */
+        void add(long bytes) {
+            totalBytes.addAndGet(bytes);
+            heldBytes.addAndGet(bytes);
+        }
+
+        /** Releases bytes, and retries the waiting attempts that can succeed now. */
+        void release(long bytes) {
+            long held = heldBytes.addAndGet(-bytes);
+            totalBytes.addAndGet(-bytes);
+            if (held < 0) {
+                throw new IllegalStateException("Expected a client to hold at least 0 bytes, but it holds " + held);
+            }
+            if (!blocked.isEmpty()) {
+                blocked.forEach(Account::retryIfFitting);
+            }
+        }
+
+        /** Returns whether the client is within its share. */
+        boolean hasRoom() {
+            return fits(totalBytes.get(), 0);
+        }
+
+        /** Returns whether the client holds more than this fraction of the whole limit. */
+        boolean holdsMoreThan(double fraction) {
+            return heldBytes.get() > fraction * limitBytes;
+        }
+
+        /** Returns whether another client waits, although it would then hold less than this one. */
+        boolean blocksSmallerClient() {
+            return blocked.stream().anyMatch(other -> other.heldBytes.get() + other.wantedBytes < heldBytes.get());
+        }
+
+        /**
+         * Runs {@code retry} once when {@code bytes} may be available. It may run during this call, so it must not
+         * reserve directly but schedule the attempt.
+         */
+        void await(int bytes, Runnable retry) {
+            synchronized (this) {
+                wantedBytes = waiting.isEmpty() ? bytes : Math.min(wantedBytes, bytes);
+                waiting.add(retry);
+                blocked.add(this);
+            }
+            // Bytes may have been released since the failed attempt.
+            retryIfFitting();
+        }
+
+        synchronized void stopWaiting(Runnable retry) {
+            waiting.remove(retry);
+            if (waiting.isEmpty()) {
+                blocked.remove(this);
+            }
+        }
+
+        private void retryIfFitting() {
+            if (fits(totalBytes.get(), wantedBytes)) {
+                takeWaiting().forEach(Runnable::run);
+            }
+        }
+
+        private synchronized List<Runnable> takeWaiting() {
+            List<Runnable> taken = new ArrayList<>(waiting);
+            waiting.clear();
+            blocked.remove(this);
+            return taken;
+        }
+
+        private boolean fits(long total, int bytes) {
+            long held = heldBytes.get();
+            long available = limitBytes - (total - held);
+            long share = available - available / (bytes <= SMALL_BYTES ? 16 : 8);
+            return total == 0 || held + bytes <= Math.max(SMALL_BYTES, share);
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package io.splashdam.server.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Checks that one client cannot take the memory, the event loop or the connections of the others. */
+@Timeout(60)
+class ClientShareTest {
+    private static final int MIB = 1 << 20;
+    private static final byte[] WORK = {'w'};
+    private static final byte[] LARGE = {'l'};
+    private static final ListenerSettings SETTINGS = new ListenerSettings(
+            1,
+            4 * MIB,
+            80,
+            80,
+            60_000,
+            400,
+            8 * MIB,
+            4 * MIB,
+            128,
+            8 * MIB,
+            0,
+            new ListenerSettings.Sockets(64, 4096, -1));
+
+    private final SharedLimits limits = new SharedLimits(SETTINGS, 4 * MIB);
+    private final AtomicInteger worked = new AtomicInteger();
+    private final SocketListener listener = SocketListener.start("127.0.0.1", 0, SETTINGS, limits, new Handler());
+    private final List<Frames> peers = new ArrayList<>();
+
+    ClientShareTest() throws IOException {}
+
+    @AfterEach
+    void everythingIsReleased() throws IOException {
+        for (Frames peer : peers) {
+            peer.close();
+        }
+        await().pollInterval(Duration.ofMillis(5))
+                .until(() -> used().values().stream().allMatch(used -> used == 0));
+        listener.close();
+    }
+
+    @Test
+    void expensiveRequestsLetOtherClientsIn() throws IOException {
+        Frames alice = connect('a');
+        Frames eve = connect('e').send(repeated(WORK, 60));
+        eve.receive();
+
+        alice.send(new byte[1]).receive();
+
+        assertThat(worked).hasValueLessThan(60);
+    }
+
+    @Test
+    void requestsThatWaitForTheirTurnAreProcessedAfterTheClientHasClosed() throws IOException {
+        Frames peer = connect('a').send(repeated(WORK, 10));
+        peer.socket().shutdownOutput();
+
+        await().pollInterval(Duration.ofMillis(5)).until(() -> worked.get() == 10);
+    }
+
+    @Test
+    void unreadResponsesAreLimitedForAllConnections() throws IOException {
+        List<Frames> lazy = new ArrayList<>();
+        for (int i = 0; i < 27; i++) {
+            lazy.add(connect('e'));
+        }
+        for (Frames peer : lazy) {
+            peer.send(repeated(LARGE, 8));
+        }
+
+        assertThat(connect('a').send(LARGE).receive()).hasSize(MIB);
+        assertThat(used().get("queued.max.response.bytes")).isLessThan(7L * MIB);
+        await("a connection that does not read is closed").until(() -> listener.connectionCount() < 28);
+    }
+
+    @Test
+    void announcedRequestsLeaveMemoryForOtherClients() throws IOException {
+        List<Frames> announcing = new ArrayList<>();
+        for (int i = 0; i < 32; i++) {
+            announcing.add(connect('e'));
+        }
+        for (Frames peer : announcing) {
+            peer.raw(ByteBuffer.allocate(4).putInt(MIB / 4).array());
+        }
+
+        connect('a').send(new byte[MIB / 2]).receive();
+    }
+
+    @Test
+    void userCannotTakeAllConnections() throws IOException {
+        for (int i = 0; i < 70; i++) {
+            connect('e');
+        }
+        try (Frames further = new Frames(listener)) {
+            assertThat(further.send(new byte[] {'u', 'e'}).isClosedByPeer()).isTrue();
+        }
+
+        connect('a');
+    }
+
+    private Frames connect(char user) throws IOException {
+        Frames peer = new Frames(listener);
+        peers.add(peer);
+        peer.send(new byte[] {'u', (byte) user}).receive();
+        return peer;
+    }
+
+    private Map<String, Long> used() {
+        Map<String, Long> used = new HashMap<>();
+        limits.report((name, bytes, limit) -> used.put(name, bytes));
+        return used;
+    }
+
+    private static byte[][] repeated(byte[] frame, int count) {
+        byte[][] frames = new byte[count][];
+        Arrays.fill(frames, frame);
+        return frames;
+    }
+
+    /** Logs in a user, works for a whole turn, or sends a large response, depending on the first byte of a frame. */
+    private final class Handler implements SecuredHandler {
+        @Override
+        public void onFrame(Connection connection, Frame frame) {
+            byte kind = frame.bytes().readByte();
+            if (kind == 'u') {
+                connection.loggedIn("User:" + frame.bytes().readByte());
+            } else if (kind == WORK[0]) {
+                for (long startNs = System.nanoTime(); System.nanoTime() - startNs < TurnQueue.TURN_NS; ) {
+                    Thread.onSpinWait();
+                }
+                worked.incrementAndGet();
+            }
+            frame.release();
+            int bytes = kind == LARGE[0] ? MIB : 0;
+            Payload payload = Payload.withHead(bytes);
+            payload.head().writeZero(bytes);
+            connection.expectResponse().send(payload);
+        }
+
+        @Override
+        public LoginLimits loginLimits() {
+            return new LoginLimits(60_000, 8, 1_024);
+        }
+
+        @Override
+        public SslContext tlsContext() {
+            return null;
+        }
+
+        @Override
+        public void onHandshake(Connection connection, SSLSession session) {}
+
+        @Override
+        public void onHandshakeFailed(Connection connection, SSLException cause) {}
+
+        @Override
+        public void onOpen(Connection connection) {}
+
+        @Override
+        public void onClose(Connection connection) {}
+    }
+}
