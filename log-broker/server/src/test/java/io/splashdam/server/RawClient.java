@@ -8,9 +8,11 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiMessageType;
@@ -40,7 +42,9 @@ public final class RawClient implements AutoCloseable {
     public RawClient(String bootstrap) {
         int colon = bootstrap.lastIndexOf(':');
         try {
-            socket = new Socket(bootstrap.substring(0, colon), Integer.parseInt(bootstrap.substring(colon + 1)));
+            socket = SocketChannel.open(new InetSocketAddress(
+                            bootstrap.substring(0, colon), Integer.parseInt(bootstrap.substring(colon + 1))))
+                    .socket();
             socket.setSoTimeout(TIMEOUT_MS);
             socket.setTcpNoDelay(true);
             in = new DataInputStream(socket.getInputStream());
@@ -57,6 +61,10 @@ public final class RawClient implements AutoCloseable {
             records[i] = new SimpleRecord(System.currentTimeMillis(), ("k" + i).getBytes(), values[i].getBytes());
         }
         return MemoryRecords.withRecords(Compression.NONE, records);
+    }
+
+    public Socket socket() {
+        return socket;
     }
 
     /** Logs in with PLAIN as a user of {@link SecurityFixtures}. */
