@@ -3,6 +3,7 @@ package io.splashdam.server.net;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Admission {
     /** How long a frame may take to arrive while another client waits for its memory. */
-    private static final long CONTESTED_FRAME_MS = 3_000;
+    private static final long CONTESTED_FRAME_MS = 2_000;
 
     /** How long a client that has used up its share may leave responses unread. */
     private static final long CONTESTED_RESPONSE_MS = 1_000;
@@ -29,15 +30,20 @@ final class Admission {
 
     /** Measures how long a value has been the same. */
     private static final class Standstill {
-        private long value;
-        private long sinceMs = -1;
+        /** A longer time between two checks may mean that the event loop was busy, which is not the client's fault. */
+        private static final long MAX_STEP_MS = 500;
 
-        long durationMs(long current, long nowMs) {
-            if (current != value || sinceMs < 0) {
-                value = current;
-                sinceMs = nowMs;
-            }
-            return nowMs - sinceMs;
+        private long value = -1;
+        private long checkedNs;
+        private long durationMs;
+
+        long durationMs(long current) {
+            long nowNs = System.nanoTime();
+            long stepMs = Math.min(MAX_STEP_MS, TimeUnit.NANOSECONDS.toMillis(nowNs - checkedNs));
+            durationMs = current == value ? durationMs + stepMs : 0;
+            value = current;
+            checkedNs = nowNs;
+            return durationMs;
         }
     }
 
@@ -113,15 +119,15 @@ final class Admission {
 
     /** Returns why the connection must be closed to release memory, or null. */
     @Nullable
-    String reasonToEvict(FrameAssembler assembler, long responseBytes, long writtenCount, long nowMs) {
+    String reasonToEvict(FrameAssembler assembler, long responseBytes, long writtenCount) {
         if (assembler.holdsMemory()
                 && share.requests().blocksSmallerClient()
-                && frame.durationMs(assembler.frameCount(), nowMs) >= CONTESTED_FRAME_MS) {
+                && frame.durationMs(assembler.frameCount()) >= CONTESTED_FRAME_MS) {
             return "its request arrives too slowly, and other clients wait for memory (queued.max.request.bytes)";
         }
         if (responseBytes >= MemoryBudget.SMALL_BYTES
                 && !share.responses().hasRoom()
-                && responses.durationMs(writeProgress(writtenCount), nowMs) >= CONTESTED_RESPONSE_MS) {
+                && responses.durationMs(writeProgress(writtenCount)) >= CONTESTED_RESPONSE_MS) {
             return "it does not read its responses, and " + share.name()
                     + " has used up its share of queued.max.response.bytes";
         }

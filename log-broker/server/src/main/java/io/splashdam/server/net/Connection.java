@@ -305,7 +305,7 @@ public final class Connection {
                 + pendingResponses.stream()
                         .mapToLong(PendingResponse::memoryBytes)
                         .sum();
-        String reason = admission.reasonToEvict(assembler, memoryBytes, writtenCount, tick * tickMs);
+        String reason = admission.reasonToEvict(assembler, memoryBytes, writtenCount);
         if (reason != null) {
             close(reason);
         }
