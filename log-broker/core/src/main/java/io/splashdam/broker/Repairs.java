@@ -84,7 +84,8 @@ final class Repairs {
     private void advance(Partition replica, List<LogAdjustment> cuts) throws IOException {
         LogDamage damage = replica.log().damage();
         damage.store();
-        if (damage.isDamaged() && stepAside.isRelieved(replica)) {
+        // StepAside gets an image first. A leader resigns, also as a coordinator, only when that has been applied.
+        if (damage.isDamaged() && !replica.isLeader() && stepAside.isRelieved(replica)) {
             // Recovery recognizes an interrupted cut by a checkpoint that ends there, so no older one may.
             directory.checkpointer().checkpoint(replica.log());
             stepAside.onCut(replica.log(), replica.endOffset());

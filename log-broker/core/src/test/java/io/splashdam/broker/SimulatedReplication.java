@@ -61,6 +61,11 @@ public final class SimulatedReplication {
         replication.onImage(image);
     }
 
+    /** Passes an image as far as it gets while another thread holds the lock of the replication. */
+    public void onImageBeforeLock(ClusterImage image) {
+        stepAside.onImage(image);
+    }
+
     public boolean mayUnfence() {
         return replication.mayUnfence().isDone();
     }

@@ -2,6 +2,7 @@ package io.splashdam.broker.simulation.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
@@ -70,6 +71,22 @@ class RepairTest {
                 script.replica(broker).log().segments().all()[segment].file().path();
         ByteBuffer bytes = LogFiles.read(disk, path);
         LogFiles.writeAt(disk, path, 0, bytes.put(bytes.limit() - 1, (byte) 1), true);
+    }
+
+    /** A leader that is closed in any other way than by an image would remain a coordinator. */
+    @Test
+    void logIsNotCutBeforeItsLeaderHasResigned() throws IOException {
+        Script script = written(List.of(1, 2), 2, Map.of());
+        script.cluster.machine(1).setMetadataLag(2_000);
+        damageOf(script, 1).report(5, "test");
+        script.awaitLeader(2);
+        ClusterImage image = script.cluster.history.image();
+        script.cluster.machine(1).broker().replication.onImageBeforeLock(ClusterImage.ofCluster(
+                image.clusterId(), 1, image.membership(), image.topics(), Map.of(), Map.of(), image.features()));
+        script.cluster.time.runFor(600);
+
+        assertThat(script.replica(1).isLeader()).isTrue();
+        assertHeals(script);
     }
 
     @Test
