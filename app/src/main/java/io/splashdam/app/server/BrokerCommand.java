@@ -104,10 +104,10 @@ public final class BrokerCommand implements Callable<Integer> {
             if (cluster != null) {
                 shortenDnsCache();
             }
-            if (cluster == null || cluster.isBroker()) {
-                runBroker(config, data, stopped);
-            } else {
+            if (cluster != null && !cluster.isBroker()) {
                 runController(config, data, stopped);
+            } else if (!runBroker(config, data, stopped)) {
+                return ExitCode.FAILED.number();
             }
         } catch (CommandFailure e) {
             // A signal ends the wait for the other nodes of a cluster.
@@ -129,7 +129,8 @@ public final class BrokerCommand implements Callable<Integer> {
         }
     }
 
-    private void runBroker(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
+    /** Returns false if a stuck thread has prevented a clean stop. The log says so. */
+    private boolean runBroker(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
         ControlPlane controlPlane = joinCluster(config, data, stopped);
         Broker broker = start(config, data, controlPlane);
         try (broker) {
@@ -150,12 +151,7 @@ public final class BrokerCommand implements Callable<Integer> {
         } catch (CompletionException e) {
             throw failure("", Objects.requireNonNullElse(e.getCause(), e));
         }
-        if (broker.isAbandoned()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "the broker did not stop cleanly, because a thread is stuck: check the disk; the next start recovers the logs",
-                    "");
-        }
+        return !broker.isAbandoned();
     }
 
     private static @Nullable ControlPlane joinCluster(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {

@@ -177,15 +177,15 @@ public final class Broker implements AutoCloseable {
         } catch (IOException e) {
             toClose.forEach(Broker::closeQuietly);
             throw DirectoryUnusableException.withRemedy(disk, e);
-        } catch (RuntimeException e) {
-            toClose.forEach(Broker::closeQuietly);
-            throw e;
         } catch (OutOfMemoryError e) {
             toClose.forEach(Broker::closeQuietly);
             throw new IOException(
                     "not enough memory or threads to start: " + e.getMessage()
                             + "; raise -Xmx, or ulimit -u (TasksMax of systemd, the pids limit of the container)",
                     e);
+        } catch (RuntimeException | Error e) {
+            toClose.forEach(Broker::closeQuietly);
+            throw e;
         }
     }
 

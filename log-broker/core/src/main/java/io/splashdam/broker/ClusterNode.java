@@ -31,7 +31,7 @@ final class ClusterNode implements NodeMode {
     private final Supervisor supervisor;
     private final Deque<AutoCloseable> toClose;
     private final Reachability reachability;
-    private @Nullable Supplier<ClusterImage> images;
+    private @Nullable Supplier<ClusterImage> publishedImage;
     private @Nullable LogDirectory directory;
     private @Nullable Peers peers;
     private @Nullable Replication replication;
@@ -43,7 +43,7 @@ final class ClusterNode implements NodeMode {
         this.clock = clock;
         supervisor = controlPlane.supervisor();
         this.toClose = toClose;
-        reachability = new Reachability(config.stallTimeoutMs());
+        reachability = new Reachability(config.stallTimeoutMs(), Objects.requireNonNull(config.cluster()).sessionTimeoutMs());
         toClose.push(controlPlane);
         toClose.push(this::markIfClean);
     }
@@ -57,7 +57,7 @@ final class ClusterNode implements NodeMode {
     public Loaded load(LogDirectory opened, Supplier<ClusterImage> published, Authentication authentication)
             throws IOException {
         directory = opened;
-        images = published;
+        publishedImage = published;
         LocalQuorum.delete(opened.disk());
         peers = Broker.loadService(Peers.Factory.class, "connect to other brokers")
                 .open(config, controlPlane.interBrokerListener(), published, authentication);
@@ -105,7 +105,7 @@ final class ClusterNode implements NodeMode {
         controlPlane.subscribe(replication);
         var parts = new Handover.Parts(
                 storage.partitions(),
-                Objects.requireNonNull(images),
+                Objects.requireNonNull(publishedImage),
                 controlPlane,
                 Objects.requireNonNull(peers),
                 stepAside,

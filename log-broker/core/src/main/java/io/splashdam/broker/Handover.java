@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
 final class Handover implements Supervisor.Listener {
     private static final Logger log = LoggerFactory.getLogger(Handover.class);
 
+    private static final int PINGS_PER_TIMEOUT = 10;
+
     private final Parts broker;
     private final Reachability reachability;
     private final long timeoutMs;
@@ -106,7 +108,7 @@ final class Handover implements Supervisor.Listener {
 
     private void pingIfDue(long intervalMs) {
         sincePingMs += intervalMs;
-        if (sincePingMs >= timeoutMs / Reachability.PINGS_PER_TIMEOUT) {
+        if (sincePingMs >= timeoutMs / PINGS_PER_TIMEOUT) {
             sincePingMs = 0;
             ClusterImage image = broker.image().get();
             Objects.requireNonNull(image.membership()).brokers().values().stream()
@@ -123,7 +125,6 @@ final class Handover implements Supervisor.Listener {
         wasUnreachable = !wasUnreachable;
         if (wasUnreachable) {
             log.error(EventLine.of("leader.unreachable")
-                    .with("ms", timeoutMs)
                     .with("remedy", Problem.UNREACHABLE.reason())
                     .toString());
         } else {

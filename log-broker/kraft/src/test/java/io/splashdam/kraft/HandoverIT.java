@@ -91,6 +91,7 @@ class HandoverIT {
     }
 
     @Test
+    @Tag("soak")
     void aLeaderThatFollowersCannotReachHandsOverInsteadOfRemovingThem() throws Exception {
         create("cut", 1, 2, 3);
         cluster.closePorts(1);

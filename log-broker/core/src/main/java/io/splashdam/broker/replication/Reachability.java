@@ -9,9 +9,6 @@ import java.util.function.BooleanSupplier;
  * <p>{@link #onFetch} and {@link #isUnreachable} may be called by any thread, the others by one thread.
  */
 public final class Reachability {
-    /** How many empty fetches a broker sends to each other one within the timeout. */
-    public static final int PINGS_PER_TIMEOUT = 10;
-
     /** Brokers of Apache Kafka only fetch from leaders. Nothing but a new attempt shows whether they reach this one again. */
     private static final int TIMEOUTS_UNTIL_FIRST_ATTEMPT = 30;
 
@@ -21,9 +18,13 @@ public final class Reachability {
     private long silentMs;
     private int attempts;
 
-    /** Creates the state of a broker that counts as reachable. */
-    public Reachability(long timeoutMs) {
-        this.timeoutMs = timeoutMs;
+    /**
+     * Creates the state of a broker that counts as reachable.
+     *
+     * @param sessionTimeoutMs followers that have died must be fenced first, or one of them would be elected
+     */
+    public Reachability(long stallTimeoutMs, long sessionTimeoutMs) {
+        timeoutMs = Math.max(stallTimeoutMs, 2 * sessionTimeoutMs);
     }
 
     /** Notes a fetch of another broker. */

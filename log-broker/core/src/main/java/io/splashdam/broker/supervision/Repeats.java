@@ -20,8 +20,8 @@ final class Repeats {
     private static final int MAX_STACKS = 100;
     private static final int MAX_CHARS = 300;
 
-    /** Numbers within names, such as that of a partition, do not match. */
-    private static final Pattern NUMBER = Pattern.compile("(?<![\\w-])\\d+");
+    /** Numbers within names, and those of partitions and nodes, do not match. */
+    private static final Pattern NUMBER = Pattern.compile("(?<![\\w-]|leader=|node=|partition )\\d+");
 
     private static final String FURTHER_LINES = "\n";
 

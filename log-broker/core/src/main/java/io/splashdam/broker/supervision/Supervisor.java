@@ -129,9 +129,7 @@ public final class Supervisor implements AutoCloseable {
             }
         }
         findings = new Findings(List.copyOf(troubles), isAnyStuck, canFollow);
-        if (!isStopping) {
-            listeners.forEach(listener -> listener.onCheck(findings, elapsedMs));
-        }
+        listeners.forEach(listener -> listener.onCheck(findings, elapsedMs));
         // This comes last, because the log may be on the disk that hangs.
         watched.values().forEach(WatchedThread::logChange);
     }
@@ -153,7 +151,7 @@ public final class Supervisor implements AutoCloseable {
 
     /**
      * Closes a component on another thread, which is supervised too, and logs its exception. Waits as long as it takes, unless
-     * a thread is dead or stuck. Listeners are no longer called.
+     * a thread is dead or stuck.
      *
      * @return false if the component was abandoned. It continues to close if the stuck thread resumes
      */
@@ -202,5 +200,10 @@ public final class Supervisor implements AutoCloseable {
         isStopping = true;
         isClosed = true;
         LockSupport.unpark(thread);
+        try {
+            thread.join(MAX_GRACE_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

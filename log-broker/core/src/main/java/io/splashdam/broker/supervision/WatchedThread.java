@@ -1,5 +1,7 @@
 package io.splashdam.broker.supervision;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.supervision.Stall.Activity;
@@ -64,11 +66,15 @@ final class WatchedThread {
     }
 
     private Activity activity(LongPredicate isSupervised) {
-        return switch (thread.getState()) {
-            case RUNNABLE -> Activity.RUNNABLE;
-            case BLOCKED -> waitsForLockOf(isSupervised) ? Activity.IDLE : Activity.WAITING;
-            default -> progress.has(Trait.IDLE_WHEN_PARKED) ? Activity.IDLE : Activity.WAITING;
-        };
+        Thread.State state = thread.getState();
+        if (state == Thread.State.RUNNABLE) {
+            return Activity.RUNNABLE;
+        }
+        boolean isParked = state != Thread.State.BLOCKED;
+        boolean mayWaitForLock = !isParked || LockSupport.getBlocker(thread) instanceof AbstractOwnableSynchronizer;
+        return (isParked && progress.has(Trait.IDLE_WHEN_PARKED)) || (mayWaitForLock && waitsForLockOf(isSupervised))
+                ? Activity.IDLE
+                : Activity.WAITING;
     }
 
     /** The owner of the lock may be slow but sound. If it is stuck, it is reported itself. */
@@ -80,8 +86,8 @@ final class WatchedThread {
         }
         ThreadInfo owner = threads.getThreadInfo(own.getLockOwnerId());
         // The search for deadlocks stops all threads briefly.
-        long[] deadlocked = owner != null && owner.getThreadState() == Thread.State.BLOCKED
-                ? threads.findMonitorDeadlockedThreads()
+        long[] deadlocked = owner != null && owner.getLockOwnerId() != -1
+                ? threads.findDeadlockedThreads()
                 : null;
         return deadlocked == null || Arrays.stream(deadlocked).noneMatch(id -> id == thread.getId());
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class ReachabilityTest {
     private static final long MAX_LAG_MS = 30_000;
 
-    private final Reachability reachability = new Reachability(20_000);
+    private final Reachability reachability = new Reachability(20_000, 4_000);
 
     private void pass(int seconds, boolean expectsFetches) {
         for (int i = 0; i < 2 * seconds; i++) {
@@ -43,6 +43,13 @@ class ReachabilityTest {
             assertThat(reachability.isUnreachable()).isFalse();
             assertThat(reachability.mayRemoveFollowers(MAX_LAG_MS)).isTrue();
         }
+    }
+
+    @Test
+    void aFollowerThatHasDiedIsFencedFirst() {
+        var patient = new Reachability(20_000, 45_000);
+        patient.onInterval(60_000, () -> true);
+        assertThat(patient.isUnreachable()).isFalse();
     }
 
     @Test

@@ -3,6 +3,9 @@ package io.splashdam.broker.supervision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +55,26 @@ class SupervisorTest {
                 .until(() -> supervisor.findings().troubles().equals(List.of(stuck)));
         released.complete(null);
         awaitTroubles();
+    }
+
+    @Test
+    void aDeadlockIsReported() {
+        var first = new ReentrantLock();
+        var second = new ReentrantLock();
+        var bothLocked = new CyclicBarrier(2);
+        List<SupervisedExecutor> threads = List.of(thread("a"), thread("b"));
+        var unused = List.of(
+                threads.get(0).submit(() -> lockBoth(first, bothLocked, second)),
+                threads.get(1).submit(() -> lockBoth(second, bothLocked, first)));
+
+        await().until(() -> supervisor.findings().troubles().size() == 2);
+        threads.forEach(SupervisedExecutor::shutdownNow);
+    }
+
+    private static boolean lockBoth(Lock own, CyclicBarrier bothLocked, Lock other) throws Exception {
+        own.lock();
+        bothLocked.await();
+        return other.tryLock(1, TimeUnit.MINUTES);
     }
 
     @Test
