@@ -1,6 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.HttpUsers;
@@ -25,6 +24,7 @@ import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -204,7 +204,9 @@ final class BrokerMonitoring {
         RepeatLog.flush();
         if (!isComplete) {
             log.error(EventLine.of("stop.abandoned")
-                    .with("remedy", "a stuck thread holds the data directory until the process ends; the next start recovers it")
+                    .with(
+                            "remedy",
+                            "a stuck thread holds the data directory until the process ends; the next start recovers it")
                     .toString());
             return;
         }

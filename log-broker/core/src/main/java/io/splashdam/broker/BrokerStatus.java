@@ -1,16 +1,16 @@
 package io.splashdam.broker;
 
-import java.util.function.BooleanSupplier;
-import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.Problem.Kind;
 import io.splashdam.broker.console.Health;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.supervision.Supervisor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +56,8 @@ public final class BrokerStatus {
         phase = Phase.RECOVERING;
     }
 
-    void onJoined(ControlPlane joined, BooleanSupplier unreachable, Supplier<List<TopicIdPartition>> replicasCatchingUp) {
+    void onJoined(
+            ControlPlane joined, BooleanSupplier unreachable, Supplier<List<TopicIdPartition>> replicasCatchingUp) {
         catchingUp = replicasCatchingUp;
         isUnreachable = unreachable;
         controlPlane = joined;

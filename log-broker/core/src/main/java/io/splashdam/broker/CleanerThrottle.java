@@ -1,7 +1,7 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.log.cleaner.LogCleaning;
+import io.splashdam.broker.supervision.Progress;
 
 /**
  * Limits the bytes per second that the log cleaner reads and writes ({@code log.cleaner.io.max.bytes.per.second}).

@@ -43,7 +43,9 @@ final class ClusterNode implements NodeMode {
         this.clock = clock;
         supervisor = controlPlane.supervisor();
         this.toClose = toClose;
-        reachability = new Reachability(config.stallTimeoutMs(), Objects.requireNonNull(config.cluster()).sessionTimeoutMs());
+        reachability = new Reachability(
+                config.stallTimeoutMs(),
+                Objects.requireNonNull(config.cluster()).sessionTimeoutMs());
         toClose.push(controlPlane);
         toClose.push(this::markIfClean);
     }

@@ -1,8 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.limit.Budgets;
-import io.splashdam.broker.supervision.Supervised;
-import java.util.List;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -24,11 +21,14 @@ import io.splashdam.broker.coordinator.routing.TransactionVerifier;
 import io.splashdam.broker.coordinator.routing.VerificationGuards;
 import io.splashdam.broker.coordinator.transaction.MarkerWriter;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
+import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.partition.LeadershipListener;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.supervision.Supervised;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;

@@ -61,7 +61,8 @@ final class Handover implements Supervisor.Listener {
         } else {
             change(findings.isSound() && !reachability.isUnreachable() ? Condition.SOUND : Condition.FOLLOWING);
         }
-        // A hindered broker may miss all later metadata. Once it is fenced, it gets neither clients nor new leaderships.
+        // A hindered broker may miss all later metadata. Once it is fenced, it gets neither clients nor new
+        // leaderships.
         broker.controlPlane().setFenced(condition == Condition.HINDERED && isReplaceable());
         pingIfDue(intervalMs);
         logReachability();
@@ -84,7 +85,8 @@ final class Handover implements Supervisor.Listener {
 
     private boolean expectsFetches() {
         return broker.controlPlane().hasSession()
-                && replicas().anyMatch(each -> isLeader(each) && each.state().isr().size() > 1);
+                && replicas()
+                        .anyMatch(each -> isLeader(each) && each.state().isr().size() > 1);
     }
 
     /** Returns whether no partition would be offline if this broker were fenced. */

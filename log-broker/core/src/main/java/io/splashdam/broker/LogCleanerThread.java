@@ -1,14 +1,7 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import java.util.Map;
-import java.util.WeakHashMap;
-import io.splashdam.broker.observe.EventLine;
-import io.splashdam.broker.compaction.Expiry;
-import io.splashdam.broker.supervision.Progress;
-import io.splashdam.broker.supervision.Progress.Trait;
-import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.compaction.CleanablePart;
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.config.CleaningConfig;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.CleaningSnapshot;
@@ -17,15 +10,22 @@ import io.splashdam.broker.log.cleaner.LogCleaner;
 import io.splashdam.broker.log.cleaner.LogCleaning;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.AppendTask;
 import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
+import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.broker.supervision.Supervised;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -102,7 +102,8 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
      */
     int uncleanablePartitions() {
         return (int) directory.logs().stream()
-                .filter(each -> damaged.contains(each) || (each.config().compact() && each.damage().isDamaged()))
+                .filter(each -> damaged.contains(each)
+                        || (each.config().compact() && each.damage().isDamaged()))
                 .count();
     }
 
@@ -162,7 +163,10 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
         List<Candidate> due = new ArrayList<>();
         for (Partition partition : partitions.all()) {
             PartitionLog each = partition.log();
-            if (each.config().compact() && !partition.isClosed() && each.damage().isSound() && !damaged.contains(each)) {
+            if (each.config().compact()
+                    && !partition.isClosed()
+                    && each.damage().isSound()
+                    && !damaged.contains(each)) {
                 CleanablePart part = partOf(partition, cleaner, nowMs);
                 boolean isWaiting = waitsForReplica(partition);
                 if (part != null && cleaner.isDue(each, part) && (!isWaiting || part.isOverdue())) {
@@ -211,9 +215,8 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
                     .with("reason", "tombstones and markers are kept for a follower that fetches from this offset")
                     .toString());
         }
-        LogCleaning cleaning = directory
-                .cleaner()
-                .begin(partition.log(), candidate.part(), view, config.memory(), throttle, expiry);
+        LogCleaning cleaning =
+                directory.cleaner().begin(partition.log(), candidate.part(), view, config.memory(), throttle, expiry);
         try {
             // Each step scans, copies or replaces segments.
             while (cleaning.step()) {

@@ -31,7 +31,8 @@ public final class NodeConsole implements AutoCloseable {
             Supplier<@Nullable String> waitingFor)
             throws IOException {
         var audit = new AuditLog(InstantSource.system());
-        var security = new BrokerSecurity(authentication, new Authorizer(config.authorizer(), () -> null, audit), audit);
+        var security =
+                new BrokerSecurity(authentication, new Authorizer(config.authorizer(), () -> null, audit), audit);
         status = new BrokerStatus(supervisor, waitingFor);
         Site site = Site.ofBroker(security.monitors(), BrokerMonitoring.metricsOf(config, status), status::health);
         server = BrokerMonitoring.serve(site, config);

@@ -1,13 +1,13 @@
 package io.splashdam.broker;
 
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.coordinator.routing.TransactionPeers;
 import io.splashdam.broker.follower.LeaderConnection;
 import io.splashdam.broker.local.BrokerRequests;
 import java.io.IOException;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Sends requests to the other brokers of a cluster. Thread-safe; only {@link #close} blocks. */

@@ -2,6 +2,7 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.supervision.Supervisor;
 import java.util.List;
+
 /**
  * Describes a condition that limits what a broker can do, for example a full disk.
  *

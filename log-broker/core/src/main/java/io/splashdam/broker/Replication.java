@@ -1,6 +1,5 @@
 package io.splashdam.broker;
 
-import java.util.concurrent.CompletableFuture;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
@@ -30,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

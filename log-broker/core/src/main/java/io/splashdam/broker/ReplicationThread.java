@@ -1,8 +1,8 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.follower.Scheduler;
 import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.supervision.SupervisedExecutor;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.config.StorageConfig;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.follower.Scheduler;
@@ -14,6 +13,7 @@ import io.splashdam.broker.log.segment.SegmentCheck;
 import io.splashdam.broker.observe.Counter;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -74,7 +74,8 @@ final class Scrubber implements MetricSource {
         PartitionLog current = logs.peek();
         if (current == null) {
             passes.increment();
-            scheduler.schedule(Math.max(0, config.scrubIntervalMs() - (scheduler.nowMs() - passStartMs)), this::beginPass);
+            scheduler.schedule(
+                    Math.max(0, config.scrubIntervalMs() - (scheduler.nowMs() - passStartMs)), this::beginPass);
             return;
         }
         int bytes = 0;
@@ -90,7 +91,8 @@ final class Scrubber implements MetricSource {
     }
 
     private int checkNextPart(PartitionLog current) throws IOException {
-        SegmentCheck running = check == null || check.isDone() || !isPartOf(current, check) ? nextCheck(current) : check;
+        SegmentCheck running =
+                check == null || check.isDone() || !isPartOf(current, check) ? nextCheck(current) : check;
         check = running;
         if (running == null) {
             logs.remove();
@@ -132,7 +134,8 @@ final class Scrubber implements MetricSource {
     private void onFailure(PartitionLog current, IOException e) {
         SegmentCheck failed = Objects.requireNonNull(check);
         check = null;
-        boolean isReplaced = e instanceof CorruptLogException found && !failed.segment().hasFile(found.file());
+        boolean isReplaced =
+                e instanceof CorruptLogException found && !failed.segment().hasFile(found.file());
         if (e instanceof FileSystemException || e instanceof ClosedChannelException) {
             log.warn("Could not check {}: {}", failed.segment(), FailureText.of(e));
         } else if (!isReplaced && isPartOf(current, failed)) {

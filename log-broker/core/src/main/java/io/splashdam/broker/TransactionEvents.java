@@ -1,10 +1,10 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.coordinator.transaction.EndTransactionRequest;
 import io.splashdam.broker.coordinator.transaction.TransactionListener;
 import io.splashdam.broker.coordinator.transaction.TransactionState;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.supervision.RepeatLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

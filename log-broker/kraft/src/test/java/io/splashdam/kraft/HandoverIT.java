@@ -36,7 +36,8 @@ class HandoverIT {
 
     @BeforeAll
     static void start(@TempDir Path root) {
-        cluster = new LocalCluster(root, 3, Map.of("thread.stall.timeout.ms", "1000", "replica.lag.time.max.ms", "600"));
+        cluster =
+                new LocalCluster(root, 3, Map.of("thread.stall.timeout.ms", "1000", "replica.lag.time.max.ms", "600"));
         cluster.startAll();
         admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()));
     }
@@ -63,7 +64,9 @@ class HandoverIT {
     }
 
     private static List<Kind> problems(int id) {
-        return cluster.broker(id).status().problems().stream().map(Problem::kind).toList();
+        return cluster.broker(id).status().problems().stream()
+                .map(Problem::kind)
+                .toList();
     }
 
     private static void awaitReturn(int id, String topic) {
@@ -159,7 +162,8 @@ class HandoverIT {
     }
 
     private static String get(String address, String path) throws IOException {
-        var page = (HttpURLConnection) URI.create("http://" + address + path).toURL().openConnection();
+        var page = (HttpURLConnection)
+                URI.create("http://" + address + path).toURL().openConnection();
         int status = page.getResponseCode();
         try (var body = status == 200 ? page.getInputStream() : page.getErrorStream()) {
             return status + " " + new String(body.readAllBytes(), StandardCharsets.UTF_8);

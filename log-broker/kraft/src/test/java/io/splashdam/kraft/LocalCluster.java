@@ -2,10 +2,9 @@ package io.splashdam.kraft;
 
 import static org.awaitility.Awaitility.await;
 
-import java.util.ArrayList;
-import io.splashdam.broker.ListenerFactory.Listener;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.ControlPlane;
+import io.splashdam.broker.ListenerFactory.Listener;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.config.BrokerConfig;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.util.List;
-import org.apache.kafka.clients.consumer.CloseOptions;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.log.disk.FileDisk;
@@ -16,9 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -75,9 +75,10 @@ class SupervisionIT {
     }
 
     private String health() throws IOException {
-        var page = (HttpURLConnection) URI.create("http://127.0.0.1:" + broker.console().port() + "/health")
-                .toURL()
-                .openConnection();
+        var page = (HttpURLConnection)
+                URI.create("http://127.0.0.1:" + broker.console().port() + "/health")
+                        .toURL()
+                        .openConnection();
         int status = page.getResponseCode();
         try (var body = status == 200 ? page.getInputStream() : page.getErrorStream()) {
             return status + " " + new String(body.readAllBytes(), StandardCharsets.UTF_8);

@@ -2,7 +2,6 @@ package io.splashdam.broker.config;
 
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.Budgets;
-import java.util.function.Consumer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package io.splashdam.broker.controller;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
@@ -8,6 +7,7 @@ import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.controller.MetadataCommand.ProducerIdsReserved;
 import io.splashdam.broker.controller.MetadataShard.MetadataDecision;
 import io.splashdam.broker.quorum.MetadataQuorum;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

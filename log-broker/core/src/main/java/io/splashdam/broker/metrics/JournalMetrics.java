@@ -1,6 +1,5 @@
 package io.splashdam.broker.metrics;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.log.journal.Journal;
 import io.splashdam.broker.log.journal.JournalListener;
 import io.splashdam.broker.observe.Counter;
@@ -8,6 +7,7 @@ import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.observe.Histogram;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.util.function.LongSupplier;
 
 /**

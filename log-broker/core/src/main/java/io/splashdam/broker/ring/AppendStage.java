@@ -1,8 +1,7 @@
 package io.splashdam.broker.ring;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.log.WrittenBatches;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.observe.EventLine;
@@ -10,6 +9,7 @@ import io.splashdam.broker.partition.Admission;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;

@@ -1,10 +1,10 @@
 package io.splashdam.broker.ring;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import io.splashdam.broker.supervision.Progress;
-import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.log.WrittenBatches;
 import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Progress.Trait;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;

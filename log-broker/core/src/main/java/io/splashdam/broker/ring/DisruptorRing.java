@@ -1,9 +1,5 @@
 package io.splashdam.broker.ring;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import java.util.concurrent.locks.LockSupport;
-import io.splashdam.broker.supervision.Progress;
-import java.util.List;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
@@ -13,9 +9,13 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -60,7 +60,11 @@ public final class DisruptorRing implements Ring {
         inlineFlushMaxBytes = limits.inlineFlushMaxBytes();
         AppendStage append = new AppendStage(directory, this::flushOrEnqueue, budget, clock, limits.gatherMaxBytes());
         disruptor = new Disruptor<>(
-                Slot::new, limits.slots(), task -> appendProgress.newThread("splashdam-append", false, task), ProducerType.MULTI, parking);
+                Slot::new,
+                limits.slots(),
+                task -> appendProgress.newThread("splashdam-append", false, task),
+                ProducerType.MULTI,
+                parking);
         disruptor.setDefaultExceptionHandler(new UnexpectedErrorHandler(directory));
         disruptor.handleEventsWith(new Appender(append, appenderRuns, appenderEnded));
         flushThread = flushProgress.newThread("splashdam-flush", false, this::flushUntilClosed);

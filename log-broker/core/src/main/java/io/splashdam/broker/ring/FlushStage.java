@@ -1,11 +1,11 @@
 package io.splashdam.broker.ring;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.WrittenBatches;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.splashdam.broker.ring;
 
-import io.splashdam.broker.supervision.Progress;
 import com.lmax.disruptor.AlertException;
 import com.lmax.disruptor.Sequence;
 import com.lmax.disruptor.SequenceBarrier;
 import com.lmax.disruptor.WaitStrategy;
+import io.splashdam.broker.supervision.Progress;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;

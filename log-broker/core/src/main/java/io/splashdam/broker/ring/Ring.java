@@ -1,11 +1,11 @@
 package io.splashdam.broker.ring;
 
-import io.splashdam.broker.supervision.Progress;
-import io.splashdam.broker.supervision.Supervised;
-import java.util.List;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Supervised;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;

@@ -1,10 +1,10 @@
 package io.splashdam.broker.ring;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.partition.CommitCallback;
 import io.splashdam.broker.partition.Leadership;
+import io.splashdam.broker.supervision.RepeatLog;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package io.splashdam.broker.supervision;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.splashdam.broker.observe.EventLine;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Shows the {@link Supervisor} what one thread does. The thread calls {@link #advance} at each step of its work, and

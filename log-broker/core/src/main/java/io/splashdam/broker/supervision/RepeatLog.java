@@ -65,7 +65,8 @@ public final class RepeatLog {
     private void log(BiConsumer<String, @Nullable Throwable> level, String format, @Nullable Object[] arguments) {
         FormattingTuple formatted = MessageFormatter.arrayFormat(format, arguments);
         Throwable cause = formatted.getThrowable();
-        String line = cause == null ? formatted.getMessage() : formatted.getMessage() + " (" + FailureText.of(cause) + ")";
+        String line =
+                cause == null ? formatted.getMessage() : formatted.getMessage() + " (" + FailureText.of(cause) + ")";
         switch (decide(line, cause == null ? null : originOf(cause))) {
             case WITH_STACK -> level.accept(formatted.getMessage(), cause);
             case WITHOUT_STACK -> level.accept(line, null);

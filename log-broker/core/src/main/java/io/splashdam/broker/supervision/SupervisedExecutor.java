@@ -1,8 +1,8 @@
 package io.splashdam.broker.supervision;
 
-import java.util.Objects;
 import io.splashdam.broker.supervision.Progress.Trait;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

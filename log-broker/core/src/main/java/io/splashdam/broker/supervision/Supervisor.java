@@ -1,6 +1,5 @@
 package io.splashdam.broker.supervision;
 
-import java.util.stream.Stream;
 import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.supervision.WatchedThread.Condition;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * Watches the essential threads of one node, on a thread of its own (ADR 80). It never interrupts a thread and never ends
@@ -180,7 +180,8 @@ public final class Supervisor implements AutoCloseable {
     private boolean awaitEnd(Thread closing) {
         boolean wasInterrupted = false;
         long troubledMs = 0;
-        while (closing.isAlive() && troubledMs < Math.min(timeoutMs, findings.isAnyStuck() ? MAX_GRACE_MS : timeoutMs)) {
+        while (closing.isAlive()
+                && troubledMs < Math.min(timeoutMs, findings.isAnyStuck() ? MAX_GRACE_MS : timeoutMs)) {
             try {
                 closing.join(intervalMs);
                 troubledMs += findings.isSound() ? 0 : intervalMs;

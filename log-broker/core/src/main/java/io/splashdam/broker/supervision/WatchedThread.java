@@ -1,7 +1,5 @@
 package io.splashdam.broker.supervision;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.supervision.Stall.Activity;
@@ -9,6 +7,8 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -86,9 +86,7 @@ final class WatchedThread {
         }
         ThreadInfo owner = threads.getThreadInfo(own.getLockOwnerId());
         // The search for deadlocks stops all threads briefly.
-        long[] deadlocked = owner != null && owner.getLockOwnerId() != -1
-                ? threads.findDeadlockedThreads()
-                : null;
+        long[] deadlocked = owner != null && owner.getLockOwnerId() != -1 ? threads.findDeadlockedThreads() : null;
         return deadlocked == null || Arrays.stream(deadlocked).noneMatch(id -> id == thread.getId());
     }
 
@@ -145,7 +143,9 @@ final class WatchedThread {
         return switch (condition) {
             case SOUND -> null;
             case STUCK -> thread.getName() + " has made no progress for more than " + timeoutMs + " ms";
-            case DEAD -> thread.getName() + " has died" + (failure == null ? "" : " of " + failure.getClass().getName());
+            case DEAD ->
+                thread.getName() + " has died"
+                        + (failure == null ? "" : " of " + failure.getClass().getName());
         };
     }
 

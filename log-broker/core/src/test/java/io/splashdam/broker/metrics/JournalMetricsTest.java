@@ -2,7 +2,6 @@ package io.splashdam.broker.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -10,6 +9,7 @@ import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.observe.Metrics;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Random;

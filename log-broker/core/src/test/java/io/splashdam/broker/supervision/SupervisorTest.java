@@ -3,13 +3,13 @@ package io.splashdam.broker.supervision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +31,8 @@ class SupervisorTest {
 
     private void awaitTroubles(String... expected) {
         await().pollInterval(Duration.ofMillis(5))
-                .untilAsserted(() -> assertThat(supervisor.findings().troubles()).isEqualTo(List.of(expected)));
+                .untilAsserted(
+                        () -> assertThat(supervisor.findings().troubles()).isEqualTo(List.of(expected)));
     }
 
     @Test

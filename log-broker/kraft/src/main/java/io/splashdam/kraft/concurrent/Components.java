@@ -2,10 +2,10 @@ package io.splashdam.kraft.concurrent;
 
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.supervision.Supervised;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

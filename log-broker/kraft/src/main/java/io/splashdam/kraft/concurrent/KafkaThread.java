@@ -14,7 +14,8 @@ public final class KafkaThread implements Time {
         // After an unexpected error, Kafka's threads end the JVM, which may be the user's. The packaged jar has its own
         // copy of this class.
         Exit.Procedure endThread = (status, message) -> {
-            throw new IllegalStateException("Expected " + Thread.currentThread().getName() + " to run, but it has failed");
+            throw new IllegalStateException(
+                    "Expected " + Thread.currentThread().getName() + " to run, but it has failed");
         };
         Exit.setExitProcedure(endThread);
         Exit.setHaltProcedure(endThread);

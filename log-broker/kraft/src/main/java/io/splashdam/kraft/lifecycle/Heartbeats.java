@@ -1,11 +1,11 @@
 package io.splashdam.kraft.lifecycle;
 
+import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.supervision.Supervised;
-import java.util.List;
-import io.splashdam.broker.observe.EventLine;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.rpc.ControllerChannel;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

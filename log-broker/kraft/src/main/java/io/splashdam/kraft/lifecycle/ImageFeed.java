@@ -1,17 +1,17 @@
 package io.splashdam.kraft.lifecycle;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import io.splashdam.broker.supervision.Progress;
-import io.splashdam.broker.supervision.Supervised;
-import java.util.List;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.controller.MetadataListener;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.metadata.ImageConverter;
 import io.splashdam.kraft.raft.RaftNode;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,9 +1,9 @@
 package io.splashdam.kraft.lifecycle;
 
-import io.splashdam.broker.supervision.Progress;
-import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.replication.IsrChange;
 import io.splashdam.broker.replication.IsrChannel;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.kraft.concurrent.TaskThread;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.raft;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.kraft.formation.QuorumDirectory;
 import java.io.IOException;
 import java.util.List;

@@ -34,7 +34,8 @@ public final class Resignation implements Supervisor.Listener {
     }
 
     private boolean isDueAgain() {
-        return sinceResignationMs >= INTERVAL_MS && controller.threads().stream().anyMatch(Progress::isTroubled);
+        return sinceResignationMs >= INTERVAL_MS
+                && controller.threads().stream().anyMatch(Progress::isTroubled);
     }
 
     private void resign() {

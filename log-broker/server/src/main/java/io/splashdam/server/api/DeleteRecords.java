@@ -1,6 +1,5 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
@@ -12,6 +11,7 @@ import io.splashdam.broker.partition.CommitCallback;
 import io.splashdam.broker.partition.Leadership;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

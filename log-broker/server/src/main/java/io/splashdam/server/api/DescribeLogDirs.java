@@ -1,6 +1,5 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
@@ -9,6 +8,7 @@ import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.DiskSpace;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

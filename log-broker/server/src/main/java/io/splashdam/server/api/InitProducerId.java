@@ -1,11 +1,11 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.coordinator.transaction.InitProducerRequest;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
@@ -62,11 +62,16 @@ record InitProducerId(Controller controller, TransactionCoordinator transactions
     private CompletionStage<InitProducerIdResponseData> transactional(
             String transactionalId, InitProducerIdRequestData request, RequestContext requestContext) {
         InitProducerRequest requested = new InitProducerRequest(
-                transactionalId, request.transactionTimeoutMs(), request.producerId(), request.producerEpoch(), requestContext.permissions().owner());
+                transactionalId,
+                request.transactionTimeoutMs(),
+                request.producerId(),
+                request.producerEpoch(),
+                requestContext.permissions().owner());
         return transactions.initProducer(requested).thenApply(result -> {
-            ErrorCode error = result.error() == ErrorCode.PRODUCER_FENCED && requestContext.version() < FIRST_WITH_FENCED
-                    ? ErrorCode.INVALID_PRODUCER_EPOCH
-                    : result.error();
+            ErrorCode error =
+                    result.error() == ErrorCode.PRODUCER_FENCED && requestContext.version() < FIRST_WITH_FENCED
+                            ? ErrorCode.INVALID_PRODUCER_EPOCH
+                            : result.error();
             return new InitProducerIdResponseData()
                     .setErrorCode(error.code())
                     .setProducerId(result.producerId())

@@ -1,16 +1,16 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import io.splashdam.broker.failure.FailureText;
-import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.EpochEnd;
 import io.splashdam.broker.log.OffsetOutOfRangeException;
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.segment.AbortedTransaction;
 import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.partition.FetchCheck;
 import io.splashdam.broker.partition.IsolationLevel;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.server.wire.FetchRequest;
 import io.splashdam.server.wire.FetchedPartition;
 import java.io.IOException;

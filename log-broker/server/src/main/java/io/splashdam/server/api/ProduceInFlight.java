@@ -1,14 +1,14 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.supervision.RepeatLog;
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.routing.Verification;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.ring.AppendCallback;
 import io.splashdam.broker.ring.PartitionBatches;
 import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.PendingResponse;

@@ -1,9 +1,9 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.supervision.RepeatLog;
 
 /** Logs why topics are not created. Thread-safe. */
 final class RejectedTopicLog {

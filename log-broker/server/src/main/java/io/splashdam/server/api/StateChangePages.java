@@ -1,10 +1,10 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.history.HistoryFiles;
 import io.splashdam.broker.history.HistoryPage;
 import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.server.wire.TaggedFields;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

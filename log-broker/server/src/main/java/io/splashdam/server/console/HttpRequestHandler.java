@@ -3,7 +3,6 @@ package io.splashdam.server.console;
 import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE;
 import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_URI_TOO_LONG;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -23,6 +22,7 @@ import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Pages;
 import io.splashdam.broker.console.Request;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

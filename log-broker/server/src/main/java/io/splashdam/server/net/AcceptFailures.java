@@ -1,8 +1,8 @@
 package io.splashdam.server.net;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.splashdam.broker.supervision.RepeatLog;
 
 /**
  * Logs failures to accept a connection in one line instead of a stack trace. It is the last handler in the pipeline of

@@ -1,13 +1,5 @@
 package io.splashdam.server.peer;
 
-import org.apache.kafka.common.message.FetchRequestData;
-import io.splashdam.broker.supervision.Progress;
-import io.splashdam.broker.supervision.Supervised;
-import io.splashdam.server.net.EventLoops;
-import java.util.OptionalLong;
-import java.nio.ByteBuffer;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
@@ -27,14 +19,19 @@ import io.splashdam.broker.config.ReplicationConfig;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.broker.follower.LeaderConnection;
 import io.splashdam.broker.local.BrokerRequests;
+import io.splashdam.broker.supervision.Progress;
+import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.server.login.ClientSecurity;
 import io.splashdam.server.login.NodeAuthentication;
 import io.splashdam.server.net.Buffers;
+import io.splashdam.server.net.EventLoops;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -43,8 +40,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to other brokers at the addresses that the metadata has for them. Thread-safe. */

@@ -1,10 +1,10 @@
 package io.splashdam.server.sasl;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.config.OAuthConfig;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,6 +1,5 @@
 package io.splashdam.broker.coordinator.routing;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -9,6 +8,7 @@ import io.splashdam.broker.coordinator.TransactionWrite;
 import io.splashdam.broker.coordinator.transaction.MarkerSender;
 import io.splashdam.broker.coordinator.transaction.MarkerWriter;
 import io.splashdam.broker.coordinator.transaction.WriteMarkers;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.supervision.RepeatLog;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
+import io.splashdam.broker.supervision.RepeatLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
