@@ -93,6 +93,7 @@ class RepairTest {
     void hinderedLeaderStaysUntilAnotherReplicaCanTakeOver() throws IOException {
         Script script = written(List.of(1, 2), 1, Map.of());
         script.fail(2, Machine.Failure.KILL);
+        script.awaitIsr(1);
         Runnable end = script.cluster.machine(1).broker().replication.stepAside(false);
         script.cluster.time.runFor(2_000);
         assertThat(script.partition.state().leaderEpoch()).isZero();
