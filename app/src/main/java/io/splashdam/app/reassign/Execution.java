@@ -1,6 +1,5 @@
 package io.splashdam.app.reassign;
 
-import java.util.Map;
 import io.splashdam.app.layout.ClusterReader;
 import io.splashdam.app.layout.ReplicaSizes;
 import io.splashdam.shell.CommandFailure;
@@ -16,7 +15,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;

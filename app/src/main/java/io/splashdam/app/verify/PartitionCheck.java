@@ -1,12 +1,12 @@
 package io.splashdam.app.verify;
 
-import java.util.Objects;
 import io.splashdam.app.layout.PartitionState;
 import io.splashdam.app.verify.Comparison.Mismatch;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;

@@ -44,7 +44,9 @@ final class UnmatchedKeys {
             if (!batch.isTransactional()) {
                 apply(entry);
             } else if (entry.isUnmatched() || size() > 0) {
-                openByProducer.computeIfAbsent(batch.producerId(), id -> new ArrayList<>()).add(entry);
+                openByProducer
+                        .computeIfAbsent(batch.producerId(), id -> new ArrayList<>())
+                        .add(entry);
                 openCount++;
             }
         }

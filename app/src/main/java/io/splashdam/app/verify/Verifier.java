@@ -1,7 +1,5 @@
 package io.splashdam.app.verify;
 
-import java.util.Collections;
-import java.util.Comparator;
 import io.splashdam.app.layout.ClusterReader;
 import io.splashdam.app.layout.PartitionState;
 import io.splashdam.shell.BrokerRequests;
@@ -11,6 +9,8 @@ import io.splashdam.shell.Words;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -96,7 +96,10 @@ final class Verifier {
 
     private void limitHeldRecords(List<PartitionCheck> step) {
         if (step.stream().anyMatch(check -> check.heldRecords() > 0)
-                && checks.values().stream().mapToLong(PartitionCheck::heldRecords).sum() > MAX_HELD_RECORDS) {
+                && checks.values().stream()
+                                .mapToLong(PartitionCheck::heldRecords)
+                                .sum()
+                        > MAX_HELD_RECORDS) {
             Collections.max(checks.values(), Comparator.comparingInt(PartitionCheck::heldRecords))
                     .dropHeldRecords();
         }

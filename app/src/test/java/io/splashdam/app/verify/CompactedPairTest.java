@@ -64,7 +64,8 @@ class CompactedPairTest {
             return fetch(log, offset + 1);
         }
         if (symbol == '+' || symbol == '-') {
-            var marker = new EndTransactionMarker(symbol == '+' ? ControlRecordType.COMMIT : ControlRecordType.ABORT, 0);
+            var marker =
+                    new EndTransactionMarker(symbol == '+' ? ControlRecordType.COMMIT : ControlRecordType.ABORT, 0);
             return MemoryRecords.withEndTransactionMarker(offset, 0, 0, 7, (short) 0, marker);
         }
         byte[] key = {(byte) Character.toLowerCase(symbol)};

@@ -22,7 +22,12 @@ final class Maintenance {
     private final ExpiryClock clock;
     private final LongSupplier producerExpirationMs;
 
-    Maintenance(Partitions partitions, Ring ring, WriteOutage writeOutage, ExpiryClock clock, LongSupplier producerExpirationMs) {
+    Maintenance(
+            Partitions partitions,
+            Ring ring,
+            WriteOutage writeOutage,
+            ExpiryClock clock,
+            LongSupplier producerExpirationMs) {
         this.clock = clock;
         this.writeOutage = writeOutage;
         this.partitions = partitions;

@@ -47,7 +47,8 @@ class CleaningAReplicaTest {
             Partitions partitions = new Partitions();
             partitions.put(follower);
             Ring ring = InlineRing.immediate(directory, RingLimits.of(64, 1 << 20), clock);
-            var cleaner = new LogCleanerThread(directory, partitions, ring, new ExpiryClock(clock, clock::millis, true), config.cleaning());
+            var cleaner = new LogCleanerThread(
+                    directory, partitions, ring, new ExpiryClock(clock, clock::millis, true), config.cleaning());
             assertThat(cleaner.cleanDirtiest()).isFalse();
 
             follower.followHighWatermark(10);

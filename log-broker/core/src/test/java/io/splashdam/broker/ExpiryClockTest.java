@@ -56,6 +56,7 @@ class ExpiryClockTest {
 
     @Test
     void anAssignmentWithATimestampInTheFutureDoesNotDeferTheNextOne() {
-        assertThat(new ClockReading(0, START_MS).isWithin(START_MS + YEAR_MS, 1_000)).isFalse();
+        assertThat(new ClockReading(0, START_MS).isWithin(START_MS + YEAR_MS, 1_000))
+                .isFalse();
     }
 }

@@ -1,15 +1,15 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.coordinator.ClockReading;
-import io.splashdam.broker.compaction.Expiry;
-import io.splashdam.broker.partition.Partition;
-import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.follower.Scheduler;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.metrics.TopicMetrics;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.replication.IsrChannel;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -47,15 +47,27 @@ public final class SimulatedReplication {
                 new StateChangeLog((changes, metadataOffset) -> {}));
         stepAside = new StepAside(broker.partitions(), broker.image().get(), ports.aside(), ports.asideScheduler());
         replication = new Replication(
-                storage, broker.image().get(), ports.controller(), stepAside, ports.peers(), ports.scheduler(), listeners);
+                storage,
+                broker.image().get(),
+                ports.controller(),
+                stepAside,
+                ports.peers(),
+                ports.scheduler(),
+                listeners);
         clock = new ExpiryClock(broker.clock(), ports.scheduler()::nowMs, false);
         peerClocks = new PeerClocks(clock, ports.peers(), broker.image());
-        maintenance =
-                new Maintenance(broker.partitions(), broker.ring(), directory.writeOutage(), clock, () -> Long.MAX_VALUE);
+        maintenance = new Maintenance(
+                broker.partitions(), broker.ring(), directory.writeOutage(), clock, () -> Long.MAX_VALUE);
     }
 
     /** Holds the simulated parts. */
-    public record Ports(IsrChannel controller, AsideChannel aside, Peers peers, Scheduler scheduler, Scheduler asideScheduler, Consumer<ClusterImage> publisher) {}
+    public record Ports(
+            IsrChannel controller,
+            AsideChannel aside,
+            Peers peers,
+            Scheduler scheduler,
+            Scheduler asideScheduler,
+            Consumer<ClusterImage> publisher) {}
 
     public void onImage(ClusterImage image) throws IOException {
         replication.onImage(image);

@@ -268,7 +268,8 @@ public final class InSyncReplicas {
 
     /** Returns whether fewer replicas are in sync than required. */
     public boolean isUnderMinIsr() {
-        return state.isr().size() < state.requiredInSync(minIsr) || !awaitedFollowers().isEmpty();
+        return state.isr().size() < state.requiredInSync(minIsr)
+                || !awaitedFollowers().isEmpty();
     }
 
     /** Returns the refused followers that a leader which is alone in sync must wait for. */

@@ -194,8 +194,8 @@ final class CompactedLog {
                 break;
             }
         }
-        BatchFilter filter =
-                new BatchFilter(keys, transactions, everything.lastRecords(), scan.end(), Expiry.at(nowMs), deleteRetentionMs);
+        BatchFilter filter = new BatchFilter(
+                keys, transactions, everything.lastRecords(), scan.end(), Expiry.at(nowMs), deleteRetentionMs);
         List<ByteBuffer> kept = new ArrayList<>();
         int changed = 0;
         for (BatchView batch : views()) {

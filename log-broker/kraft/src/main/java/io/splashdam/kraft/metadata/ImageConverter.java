@@ -1,6 +1,5 @@
 package io.splashdam.kraft.metadata;
 
-import org.apache.kafka.common.DirectoryId;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.Features;
@@ -20,6 +19,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.FeaturesImage;
 import org.apache.kafka.image.MetadataImage;

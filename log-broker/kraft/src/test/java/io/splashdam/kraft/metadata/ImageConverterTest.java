@@ -38,7 +38,8 @@ class ImageConverterTest {
                 .setEligibleLeaderReplicas(List.of(1)));
         assertThat(changed.topic("b")).isSameAs(before.topic("b"));
         assertThat(changed.topic("a").assignment())
-                .containsExactly(new PartitionImage(List.of(1, 2), List.of(2), 2, 1, 1, List.of(1), List.of(), List.of(), List.of()));
+                .containsExactly(new PartitionImage(
+                        List.of(1, 2), List.of(2), 2, 1, 1, List.of(1), List.of(), List.of(), List.of()));
         assertThat(after(new RemoveTopicRecord().setTopicId(Images.id("a"))).topics())
                 .containsExactly(before.topic("b"));
     }

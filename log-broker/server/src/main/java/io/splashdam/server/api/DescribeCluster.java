@@ -1,11 +1,11 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.Peers;
-import java.time.InstantSource;
-import java.nio.ByteBuffer;
-import io.splashdam.server.wire.TaggedFields;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.Node;
+import io.splashdam.server.wire.TaggedFields;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
@@ -20,7 +20,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires no permission.
  */
-record DescribeCluster(AdvertisedListener listener, InstantSource clock) implements RequestHandler<DescribeClusterRequestData> {
+record DescribeCluster(AdvertisedListener listener, InstantSource clock)
+        implements RequestHandler<DescribeClusterRequestData> {
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
 
@@ -40,7 +41,8 @@ record DescribeCluster(AdvertisedListener listener, InstantSource clock) impleme
             response.setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(requestContext.permissions()));
         }
         if (TaggedFields.find(request, Peers.WALL_CLOCK_TAG).isPresent()) {
-            byte[] time = ByteBuffer.allocate(Long.BYTES).putLong(clock.millis()).array();
+            byte[] time =
+                    ByteBuffer.allocate(Long.BYTES).putLong(clock.millis()).array();
             TaggedFields.add(response, Peers.WALL_CLOCK_TAG, time);
         }
         ListenerView view = listener.view();

@@ -28,7 +28,8 @@ record LargeFrames(LongSupplier freeBytes) implements ByteToMessageDecoder.Cumul
         private final byte[] head;
 
         TooLarge(long frameBytes, byte[] head) {
-            super("there is no memory for a response of " + frameBytes + " bytes; give this broker as much as the leader,"
+            super("there is no memory for a response of " + frameBytes
+                    + " bytes; give this broker as much as the leader,"
                     + " with -Xmx or -XX:MaxDirectMemorySize in SPLASHDAM_JAVA_OPTS");
             this.head = head;
         }
@@ -49,7 +50,8 @@ record LargeFrames(LongSupplier freeBytes) implements ByteToMessageDecoder.Cumul
         }
         try {
             long bytes = Math.max(frameBytes, (long) received.readableBytes() + in.readableBytes());
-            ByteBuf whole = allocate(allocator, bytes, received).writeBytes(received).writeBytes(in);
+            ByteBuf whole =
+                    allocate(allocator, bytes, received).writeBytes(received).writeBytes(in);
             received.release();
             return whole;
         } finally {

@@ -1,6 +1,5 @@
 package io.splashdam.server.peer;
 
-import io.netty.util.internal.PlatformDependent;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -10,6 +9,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.util.internal.PlatformDependent;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.server.login.ClientLogin;
 import io.splashdam.server.login.ClientSecurity;

@@ -60,7 +60,8 @@ class LargeFramesTest {
         var response = new FetchResponseData().setResponses(List.of(topic));
         var cache = new ObjectSerializationCache();
         int bytes = 5 + response.size(cache, VERSION);
-        ByteBuffer frame = ByteBuffer.allocate(4 + bytes).putInt(bytes).putInt(7).put((byte) 0);
+        ByteBuffer frame =
+                ByteBuffer.allocate(4 + bytes).putInt(bytes).putInt(7).put((byte) 0);
         response.write(new ByteBufferAccessor(frame), cache, VERSION);
         return frame.flip();
     }

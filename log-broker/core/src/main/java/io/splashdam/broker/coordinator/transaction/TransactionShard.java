@@ -1,9 +1,5 @@
 package io.splashdam.broker.coordinator.transaction;
 
-import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.limit.Budget;
-import java.util.Objects;
-import io.splashdam.broker.coordinator.WakeUps;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.TransactionConfig;
@@ -14,13 +10,17 @@ import io.splashdam.broker.coordinator.CoordinatorShard;
 import io.splashdam.broker.coordinator.Decision;
 import io.splashdam.broker.coordinator.Effect;
 import io.splashdam.broker.coordinator.PendingRequest;
+import io.splashdam.broker.coordinator.WakeUps;
 import io.splashdam.broker.coordinator.transaction.TransactionEntry.Waiter;
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -380,7 +380,8 @@ final class TransactionShard implements CoordinatorShard {
             ErrorCode error = check(current, request.producerId(), request.epoch());
             List<CoordinatorRecord> added = new ArrayList<>(1);
             Transaction with = error.isNone() ? add(current, request, now, added) : current;
-            AddPartitionsResponse response = error.isNone() ? responseFor(request, with, added) : AddPartitionsResponse.failed(error);
+            AddPartitionsResponse response =
+                    error.isNone() ? responseFor(request, with, added) : AddPartitionsResponse.failed(error);
             current = response.error().isNone() ? with : current;
             records.addAll(added);
             completions.add(new Completion<>(waiter.pendingRequest(), response));

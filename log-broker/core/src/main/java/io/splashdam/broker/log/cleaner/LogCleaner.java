@@ -1,7 +1,7 @@
 package io.splashdam.broker.log.cleaner;
 
-import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.CleanablePart;
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.log.CleaningSnapshot;
 import io.splashdam.broker.log.LogServices;
 import io.splashdam.broker.log.PartitionLog;

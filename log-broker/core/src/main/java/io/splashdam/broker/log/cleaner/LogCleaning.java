@@ -1,10 +1,9 @@
 package io.splashdam.broker.log.cleaner;
 
-import io.splashdam.broker.compaction.Expiry;
-import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.compaction.BatchFilter;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.compaction.DirtyScan;
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.KeyOffsets;
 import io.splashdam.broker.compaction.SegmentGroups;
 import io.splashdam.broker.compaction.Transactions;
@@ -14,6 +13,7 @@ import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.journal.Checkpointer;
 import io.splashdam.broker.log.segment.CheckedScanner;
+import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.segment.Segment;
 import io.splashdam.broker.record.BatchView;

@@ -2,8 +2,8 @@ package io.splashdam.broker.log.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.CleanablePart;
+import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.PartitionLog;

@@ -23,7 +23,8 @@ class ObsoleteSegmentsTest {
         Segment segment = fixture.log.end().segment();
         Path file = root.resolve(segment.file().path());
         Path obstacle = Files.createDirectory(Path.of(file + ".deleted"));
-        var entries = Map.of(CheckpointEntry.Key.of(fixture.log.id()), CheckpointEntry.of(fixture.log, 0, fixture.log.end()));
+        var entries =
+                Map.of(CheckpointEntry.Key.of(fixture.log.id()), CheckpointEntry.of(fixture.log, 0, fixture.log.end()));
         ObsoleteSegments obsolete = new ObsoleteSegments();
         obsolete.add(fixture.log, segment, 0);
         assertThatThrownBy(() -> obsolete.rename(entries, 0)).isInstanceOf(IOException.class);

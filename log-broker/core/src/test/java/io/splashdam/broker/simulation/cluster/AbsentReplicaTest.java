@@ -4,15 +4,15 @@ import static io.splashdam.broker.partition.AppendRule.ACKS_ALL;
 import static io.splashdam.broker.simulation.cluster.Machine.Failure.KILL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.ByteBuffer;
-import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.EndTransactionMarker;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lets the replicas 1 and 2 remove tombstones and transaction markers while replica 3 is away. */
@@ -79,7 +79,8 @@ class AbsentReplicaTest {
 
     private void writeInTransaction(int epoch, String key) {
         BatchBuilder builder = new BatchBuilder().producer(7, (short) epoch, 0).transactional(true);
-        assertThat(script.write(AppendRule.VERIFIED_V2, builder, key, new byte[1])).isEqualTo(ErrorCode.NONE);
+        assertThat(script.write(AppendRule.VERIFIED_V2, builder, key, new byte[1]))
+                .isEqualTo(ErrorCode.NONE);
     }
 
     private void endTransaction(int epoch, boolean isCommit) {

@@ -1,7 +1,7 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
@@ -38,7 +38,9 @@ final class Batches {
                     key,
                     count > 1 && time.oneIn(2)
                             ? null
-                            : ByteBuffer.allocate(time.between(8, 60)).putLong(id).array());
+                            : ByteBuffer.allocate(time.between(8, 60))
+                                    .putLong(id)
+                                    .array());
         }
         return builder.build();
     }
@@ -54,7 +56,10 @@ final class Batches {
 
     /** Reads like {@link #read(PartitionLog, long, long)}, but the broker does not learn of damage. */
     static List<BatchView> peek(PartitionLog log, long from, long to) throws IOException {
-        return read(from, to, offset -> LogReader.read(log.segments().all(), log.end(), offset, Integer.MAX_VALUE, to, true));
+        return read(
+                from,
+                to,
+                offset -> LogReader.read(log.segments().all(), log.end(), offset, Integer.MAX_VALUE, to, true));
     }
 
     private interface Reader {
@@ -73,7 +78,9 @@ final class Batches {
 
     static List<BatchView> split(ByteBuffer bytes) {
         List<BatchView> batches = new ArrayList<>();
-        for (int at = 0; at < bytes.limit(); at += batches.get(batches.size() - 1).sizeBytes()) {
+        for (int at = 0;
+                at < bytes.limit();
+                at += batches.get(batches.size() - 1).sizeBytes()) {
             batches.add(new BatchView().wrap(bytes, at));
         }
         return batches;

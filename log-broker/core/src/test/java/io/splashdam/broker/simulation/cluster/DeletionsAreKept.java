@@ -21,7 +21,8 @@ final class DeletionsAreKept implements Invariant {
         Set<Long> markers = new HashSet<>();
         Map<ByteBuffer, Long> tombstones = new HashMap<>();
         long end = seen.replica().highWatermark();
-        for (BatchView original : seen.committed().batches().subMap(seen.from(), end).values()) {
+        for (BatchView original :
+                seen.committed().batches().subMap(seen.from(), end).values()) {
             BatchView copy = copies.get(original.baseOffset());
             if (original.nextOffset() > end || copy != null && copy.count() == original.count()) {
                 continue;
@@ -44,7 +45,8 @@ final class DeletionsAreKept implements Invariant {
     private static @Nullable String findOrphan(Observation seen, Set<Long> markers, Map<ByteBuffer, Long> tombstones)
             throws IOException {
         long start = seen.replica().startOffset();
-        for (BatchView batch : Batches.read(seen.replica().log(), start, seen.replica().highWatermark())) {
+        for (BatchView batch :
+                Batches.read(seen.replica().log(), start, seen.replica().highWatermark())) {
             BatchView marker = seen.committed().markerOf(batch);
             if (marker != null && batch.count() > 0 && markers.contains(marker.baseOffset())) {
                 return "has " + batch + ", but not its marker at offset " + marker.baseOffset();

@@ -100,7 +100,8 @@ final class History {
 
     /** Returns whether a log in this directory may have {@code durability=os}. */
     boolean mayBeOs(String directory) {
-        return partitions.values().stream().anyMatch(each -> each.isOs() && directory.endsWith('/' + each.id.directoryName()));
+        return partitions.values().stream()
+                .anyMatch(each -> each.isOs() && directory.endsWith('/' + each.id.directoryName()));
     }
 
     ClusterImage image() {

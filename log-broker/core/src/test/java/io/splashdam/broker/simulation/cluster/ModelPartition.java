@@ -76,7 +76,10 @@ final class ModelPartition {
     void electUnclean() {
         eligible.clear();
         if (aside.contains(lastLeader)) {
-            lastLeader = state.replicas().stream().filter(id -> !aside.contains(id)).findFirst().orElse(lastLeader);
+            lastLeader = state.replicas().stream()
+                    .filter(id -> !aside.contains(id))
+                    .findFirst()
+                    .orElse(lastLeader);
         }
         elect(lastLeader);
     }
@@ -141,8 +144,15 @@ final class ModelPartition {
                 || !eligibleLeaders.equals(state.eligibleLeaders())) {
             int leaderEpoch = state.leaderEpoch() + (isNewEpoch ? 1 : 0);
             state = new PartitionImage(
-                    replicas, isr, leader, leaderEpoch, state.partitionEpoch() + 1, eligibleLeaders,
-                    leader == NONE ? List.of(lastLeader) : List.of(), List.copyOf(aside), adding);
+                    replicas,
+                    isr,
+                    leader,
+                    leaderEpoch,
+                    state.partitionEpoch() + 1,
+                    eligibleLeaders,
+                    leader == NONE ? List.of(lastLeader) : List.of(),
+                    List.copyOf(aside),
+                    adding);
         }
     }
 }

@@ -41,9 +41,9 @@ final class OffsetsHaveNoHoles implements Invariant {
         missing.removeAll(copy == null ? List.of() : Batches.records(copy));
         return seen.replica().log().config().compact()
                 && missing.stream()
-                        .allMatch(each ->
-                                each.offset() < seen.from()
-                                        || (original.isControl() || each.value() == null) && seen.history().mayExpire()
-                                        || !original.isControl() && seen.committed().isObsolete(original, each));
+                        .allMatch(each -> each.offset() < seen.from()
+                                || (original.isControl() || each.value() == null)
+                                        && seen.history().mayExpire()
+                                || !original.isControl() && seen.committed().isObsolete(original, each));
     }
 }

@@ -55,8 +55,7 @@ final class PartitionHistory {
     }
 
     void onFailure(int broker, Machine.Failure failure) {
-        if (failure == Machine.Failure.DISK_LOSS
-                || (failure == Machine.Failure.POWER_LOSS && isOs())) {
+        if (failure == Machine.Failure.DISK_LOSS || (failure == Machine.Failure.POWER_LOSS && isOs())) {
             damaged.add(broker);
             durableEnds.remove(broker);
         }

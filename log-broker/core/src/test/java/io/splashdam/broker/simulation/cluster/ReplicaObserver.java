@@ -1,8 +1,8 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchView;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.Coordinators;
 import io.splashdam.broker.SimulatedReplication;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -8,6 +7,7 @@ import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.coordinator.GroupListener;
+import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.partition.Partition;
@@ -76,7 +76,8 @@ final class SimulatedBroker {
                 directory,
                 components,
                 coordinators,
-                new SimulatedReplication.Ports(controller, machine.session(), peers, process.onDisk(), process, next -> image = next));
+                new SimulatedReplication.Ports(
+                        controller, machine.session(), peers, process.onDisk(), process, next -> image = next));
         process.every(500, process.onDisk(ring::stepCheckpoint));
         process.every(1_000, process.onDisk(replication::applyRetention));
         process.every(300, process.onDisk(new SimulatedCleaner(time, this, replication)::step));

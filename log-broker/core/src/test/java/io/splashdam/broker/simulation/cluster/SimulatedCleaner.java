@@ -1,15 +1,15 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.log.disk.CorruptLogException;
-import java.util.Collections;
+import io.splashdam.broker.SimulatedReplication;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.cleaner.CleanerConfig;
 import io.splashdam.broker.log.cleaner.LogCleaner;
 import io.splashdam.broker.log.cleaner.LogCleaning;
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.partition.Partition;
 import java.io.IOException;
-import io.splashdam.broker.SimulatedReplication;
+import java.util.Collections;
 import java.util.List;
 
 /** Runs the real log cleaner of a broker in small steps, so that elections and truncations happen during a cleaning. */
@@ -46,7 +46,8 @@ final class SimulatedCleaner {
         LogCleaner cleaner = broker.directory.cleaner();
         CleanablePart part;
         try {
-            part = cleaner.cleanablePart(log, partition.lastStableOffset(), replication.readClocks().earliestWallMs());
+            part = cleaner.cleanablePart(
+                    log, partition.lastStableOffset(), replication.readClocks().earliestWallMs());
         } catch (CorruptLogException e) {
             return;
         }
@@ -69,13 +70,17 @@ final class SimulatedCleaner {
             isCleaning = cleaning.step();
         } catch (IOException | RuntimeException e) {
             // As on the cleaner's thread, a failure is expected if the log has been deleted, truncated or damaged.
-            if (partition.isClosed() || (e instanceof CorruptLogException && !partition.log().damage().isSound())) {
+            if (partition.isClosed()
+                    || (e instanceof CorruptLogException
+                            && !partition.log().damage().isSound())) {
                 return;
             }
             throw e;
         }
         if (isCleaning) {
-            broker.process.after(cleaning.isWaiting() ? 100 : time.between(0, 20), broker.process.onDisk(() -> proceed(partition, cleaning)));
+            broker.process.after(
+                    cleaning.isWaiting() ? 100 : time.between(0, 20),
+                    broker.process.onDisk(() -> proceed(partition, cleaning)));
         } else {
             broker.directory.cleaner().finished(cleaning);
             time.count("cleaning", partition + " on " + broker.process.host() + " to " + cleaning.end());

@@ -1,7 +1,5 @@
 package io.splashdam.broker.simulation.cluster;
 
-import java.util.OptionalLong;
-import java.time.InstantSource;
 import io.splashdam.broker.Peers;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -12,9 +10,11 @@ import io.splashdam.broker.follower.LeaderConnection.Diverged;
 import io.splashdam.broker.follower.LeaderConnection.OutOfRange;
 import io.splashdam.broker.follower.LeaderConnection.Position;
 import io.splashdam.broker.local.BrokerRequests;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;

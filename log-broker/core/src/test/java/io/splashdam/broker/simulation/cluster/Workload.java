@@ -176,7 +176,11 @@ final class Workload {
             if (state.leader() == PartitionImage.NO_LEADER
                     && !awaited.isEmpty()
                     && awaited.stream().allMatch(id -> !state.replicas().contains(id) || refusesToLead(id, each))) {
-                time.count(Collections.disjoint(state.replicas(), awaited) ? "unclean election requested" : "stopped until an unclean election", each.id);
+                time.count(
+                        Collections.disjoint(state.replicas(), awaited)
+                                ? "unclean election requested"
+                                : "stopped until an unclean election",
+                        each.id);
                 each.allowLoss();
                 cluster.controllers.electUncleanLeader(each.id);
             }

@@ -54,6 +54,7 @@ class WrongClockTest {
         script.cluster.machine(2).setClockOffset(YEAR_MS);
         script.partition.allowDeletionTo(1);
 
-        script.cluster.await("broker 3 has deleted the record", () -> script.replica(3).startOffset() == 1);
+        script.cluster.await(
+                "broker 3 has deleted the record", () -> script.replica(3).startOffset() == 1);
     }
 }

@@ -185,8 +185,7 @@ public final class ConsumerRebalance {
     private boolean isTooEarly(ConsumerGroup group, ClusterImage image, ClockReading now) {
         int intervalMs = ConsumerGroupTimes.of(config, image.groupConfigs(group.groupId()))
                 .assignmentIntervalMs();
-        return group.assignmentTimestampMs() > 0
-                && now.isWithin(group.assignmentTimestampMs(), intervalMs);
+        return group.assignmentTimestampMs() > 0 && now.isWithin(group.assignmentTimestampMs(), intervalMs);
     }
 
     /**
