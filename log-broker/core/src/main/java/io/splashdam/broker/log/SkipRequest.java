@@ -36,14 +36,17 @@ public record SkipRequest(Map<String, Range> logs) {
         CheckedText.readDerived(disk, FILE)
                 .lines()
                 .map(line -> line.split(" ", -1))
-                .forEach(words -> logs.put(words[0], new Range(Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]))));
+                .forEach(words -> logs.put(
+                        words[0],
+                        new Range(Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]))));
         return new SkipRequest(logs);
     }
 
     /** Writes the file. Returns when it is on the disk. */
     public void write(Disk disk) throws IOException {
         StringBuilder lines = new StringBuilder();
-        logs.forEach((name, range) -> lines.append(name + ' ' + range.startOffset() + ' ' + range.offset() + ' ' + range.endOffset() + '\n'));
+        logs.forEach((name, range) ->
+                lines.append(name + ' ' + range.startOffset() + ' ' + range.offset() + ' ' + range.endOffset() + '\n'));
         LogFiles.replace(disk, FILE, CheckedText.encode(lines.toString()));
         disk.forceDirectory("");
     }

@@ -1,12 +1,12 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.broker.log.journal.JournalFiles;
 import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.broker.log.journal.JournalFiles;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.kraft.storage.Fields;
 import io.splashdam.kraft.storage.MetadataFiles;
@@ -114,7 +114,8 @@ public final class QuorumDirectory implements AutoCloseable {
 
     /** Recovery then notices that the checkpoint is missing, and has the replicas copied again. */
     private boolean hasLogsAndJournal() throws IOException {
-        return !disk.list(LogFiles.LOGS).isEmpty() && !disk.list(JournalFiles.DIRECTORY).isEmpty();
+        return !disk.list(LogFiles.LOGS).isEmpty()
+                && !disk.list(JournalFiles.DIRECTORY).isEmpty();
     }
 
     static void requireFreeSpace(Disk disk) throws DirectoryUnusableException {
