@@ -2,6 +2,8 @@ package io.splashdam.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.partition.NewProducers;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -66,7 +68,8 @@ final class CoordinatorNode implements TransactionPeers, AutoCloseable {
     boolean isFollowerFetching = true;
 
     private final LogDirectory directory;
-    private final Partitions partitions = new Partitions();
+    final Budget producers = new Budget("max.producer.states", 64, refusal -> {});
+    private final Partitions partitions = new Partitions(new NewProducers(producers, () -> 1_000));
     private ClusterImage image = ClusterImage.ofCluster(
             "c",
             1,

@@ -31,6 +31,9 @@ public final class LogAppender {
     /** A producer snapshot is also written after this many producers have expired, so that no start loads them again. */
     private static final int SNAPSHOT_INTERVAL_EXPIRED = 32;
 
+    private static final int MANY_SEGMENTS = 100;
+    private static final int SMALL_SEGMENT_BYTES = 1 << 20;
+
     private static final Logger logger = LoggerFactory.getLogger(LogAppender.class);
 
     private final PartitionLog log;
@@ -236,12 +239,22 @@ public final class LogAppender {
 
     private Segment rollIfFull(LogEnd before, long nowMs) throws IOException {
         Segment active = before.segment();
-        if (!active.isFullFor(
-                staged.sizeBytes(), staged.nextOffset() - 1, staged.maxTimestampMs(), nowMs, log.config())) {
-            return active;
+        if (active.isFullFor(staged.sizeBytes(), staged.nextOffset() - 1, log.config())
+                || (active.isDueFor(staged.maxTimestampMs(), nowMs, log.config()) && !isTooEarlyToRoll(active, nowMs))) {
+            rollWithoutStaged(nowMs);
         }
-        rollWithoutStaged(nowMs);
         return log.end().segment();
+    }
+
+    /**
+     * Each segment needs heap, and a producer could cause one for every two batches by the choice of their timestamps.
+     * A log with many segments therefore keeps a small one for as many seconds as it has segments.
+     */
+    private boolean isTooEarlyToRoll(Segment active, long nowMs) {
+        int segments = log.segments().all().length;
+        return segments >= MANY_SEGMENTS
+                && active.sizeBytes() < SMALL_SEGMENT_BYTES
+                && Math.abs(nowMs - active.createdMs()) < segments * 1_000L;
     }
 
     /**
@@ -276,7 +289,7 @@ public final class LogAppender {
         int before = producers.producerCount();
         producers.expire(nowMs, expirationMs);
         expiredSinceSnapshot += before - producers.producerCount();
-        if (expiredSinceSnapshot >= SNAPSHOT_INTERVAL_EXPIRED) {
+        if (expiredSinceSnapshot >= SNAPSHOT_INTERVAL_EXPIRED && log.end().position() > snapshotPosition) {
             writeProducerSnapshot();
         }
     }
@@ -289,7 +302,7 @@ public final class LogAppender {
         snapshotPosition = log.end().position();
         expiredSinceSnapshot = 0;
         try {
-            producerSnapshots.write(producers, log.end().offset(), snapshotPosition == 0);
+            producerSnapshots.write(producers, log.end().offset(), false);
             flusher.markNewNames();
         } catch (IOException e) {
             logger.warn(

@@ -200,18 +200,19 @@ public final class Segment {
     /**
      * Returns whether the segment must be rolled before {@code bytes} with records up to {@code lastOffset} are
      * appended.
-     *
-     * @param timestampMs the greatest timestamp of these records
      */
-    public boolean isFullFor(int bytes, long lastOffset, long timestampMs, long nowMs, SegmentLimits limits)
-            throws IOException {
+    public boolean isFullFor(int bytes, long lastOffset, SegmentLimits limits) {
+        return sizeBytes > 0
+                && ((long) sizeBytes + bytes > limits.segmentBytes() || lastOffset - baseOffset > Integer.MAX_VALUE);
+    }
+
+    /** Returns whether the age or the indexes of the segment call for a roll before records with this timestamp. */
+    public boolean isDueFor(long timestampMs, long nowMs, SegmentLimits limits) throws IOException {
         if (sizeBytes == 0) {
             return false;
         }
         Indexes known = indexes();
-        return (long) sizeBytes + bytes > limits.segmentBytes()
-                || lastOffset - baseOffset > Integer.MAX_VALUE
-                || isOld(timestampMs, nowMs, limits)
+        return isOld(timestampMs, nowMs, limits)
                 || (long) known.offsets.count() * OffsetIndex.ENTRY_BYTES + OffsetIndex.ENTRY_BYTES
                         > limits.segmentIndexBytes()
                 || (long) known.times.count() * TimeIndex.ENTRY_BYTES + TimeIndex.ENTRY_BYTES
