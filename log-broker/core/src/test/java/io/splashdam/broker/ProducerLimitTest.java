@@ -7,6 +7,7 @@ import static io.splashdam.broker.cluster.ErrorCode.NOT_ENOUGH_REPLICAS;
 import static io.splashdam.broker.cluster.ErrorCode.POLICY_VIOLATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.record.EndTransactionMarker;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.coordinator.TransactionWrite;
@@ -110,6 +111,19 @@ class ProducerLimitTest {
         PartitionLog log = node.partition(A).log();
         assertThat(log.endOffset()).isEqualTo(150);
         assertThat(log.segments().all()).hasSize(100);
+    }
+
+    @Test
+    void abortedTransactionsRollTheSegment() {
+        for (short epoch = 0; epoch <= 10_000; epoch++) {
+            BatchBuilder builder = new BatchBuilder().producer(1, epoch, 0).transactional(true);
+            builder.begin(ByteBuffer.allocate(128));
+            builder.append(0, null, new byte[1]);
+            append(builder.build(), AppendRule.VERIFIED_V2, EVE);
+            append(new EndTransactionMarker(false, 0).toBatch(1, (short) (epoch + 1), 0), AppendRule.MARKER_V2, Owner.NONE);
+        }
+
+        assertThat(node.partition(A).log().segments().all()).hasSize(2);
     }
 
     private ErrorCode mark(TopicPartition partition, long producerId) {

@@ -240,6 +240,7 @@ public final class LogAppender {
     private Segment rollIfFull(LogEnd before, long nowMs) throws IOException {
         Segment active = before.segment();
         if (active.isFullFor(staged.sizeBytes(), staged.nextOffset() - 1, log.config())
+                || (!staged.aborts().isEmpty() && active.transactions().isFull())
                 || (active.isDueFor(staged.maxTimestampMs(), nowMs, log.config()) && !isTooEarlyToRoll(active, nowMs))) {
             rollWithoutStaged(nowMs);
         }

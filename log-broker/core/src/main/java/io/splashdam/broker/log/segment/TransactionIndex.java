@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.segment;
 
+import java.lang.ref.SoftReference;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
@@ -28,12 +29,20 @@ public final class TransactionIndex {
     static final int ENTRY_BYTES = 34;
     private static final short VERSION = 0;
 
+    /** A segment is rolled when it has this many entries, because an index is read as a whole. */
+    private static final int MAX_ENTRIES = 10_000;
+
+    private static final int MAX_PINNED_ENTRIES = 32;
+
     private final Disk disk;
     private final String path;
     private final long baseOffset;
 
     // Guarded by this: entries are added, written and collected rarely.
     private @Nullable List<AbortedTransaction> entries;
+    /** Holds the entries instead of {@link #entries} while they are many and equal to the file. */
+    private @Nullable SoftReference<List<AbortedTransaction>> unpinned;
+
     private int entriesInFile;
     private boolean isFileLonger;
     private boolean isKept;
@@ -93,13 +102,20 @@ public final class TransactionIndex {
         load().add(aborted);
     }
 
+    /** Returns whether the segment must be rolled before further aborted transactions are added. */
+    public synchronized boolean isFull() {
+        return (entries == null ? entriesInFile : entries.size()) >= MAX_ENTRIES;
+    }
+
     /**
      * Adds the aborted transactions with records in {@code [from, to)} to {@code into}.
      *
      * @return true if later segments cannot contain any more of them
      */
     synchronized boolean collect(long from, long to, List<AbortedTransaction> into) throws IOException {
-        for (AbortedTransaction each : load()) {
+        List<AbortedTransaction> known = load();
+        unpin();
+        for (AbortedTransaction each : known) {
             if (each.lastOffset() >= from && each.firstOffset() < to) {
                 into.add(each);
             }
@@ -140,13 +156,26 @@ public final class TransactionIndex {
         entriesInFile = known.size();
         digestOfFile = digestOf(known);
         isFileLonger = false;
+        unpin();
         return isNew;
+    }
+
+    /** Lets the garbage collector take a long list if the heap is short. Clients choose how many transactions they abort. */
+    private void unpin() {
+        if (entriesInFile > MAX_PINNED_ENTRIES && isEqualToFile()) {
+            unpinned = new SoftReference<>(entries);
+            entries = null;
+        }
+    }
+
+    private boolean isEqualToFile() {
+        return entries != null && entries.size() == entriesInFile && !isFileLonger && !isKept;
     }
 
     /** Removes the entries from memory if the file contains them. Called when the segment is not being read. */
     public synchronized void drop() {
-        List<AbortedTransaction> known = entries;
-        if (known != null && known.size() == entriesInFile && !isFileLonger && !isKept) {
+        unpinned = null;
+        if (isEqualToFile()) {
             entries = null;
         }
     }
@@ -195,6 +224,10 @@ public final class TransactionIndex {
      * @throws CorruptLogException if the file has changed since it was written
      */
     public synchronized List<AbortedTransaction> load() throws IOException {
+        if (entries == null && unpinned != null) {
+            entries = unpinned.get();
+        }
+        unpinned = null;
         List<AbortedTransaction> known = entries;
         if (known == null) {
             int expected = digestOfFile;
@@ -215,6 +248,7 @@ public final class TransactionIndex {
         isFileLonger = file.limit() > entriesInFile * ENTRY_BYTES;
         digestOfFile = digestOf(known);
         entries = known;
+        unpinned = null;
         return known;
     }
 
