@@ -1,6 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.AppendOutcome;
 import io.splashdam.broker.coordinator.CoordinatorBatches;
@@ -8,6 +7,7 @@ import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.LogReplay;
 import io.splashdam.broker.coordinator.ShardLog;
 import io.splashdam.broker.coordinator.TransactionWrite;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.ring.AppendCallback;
 import io.splashdam.broker.ring.Ring;

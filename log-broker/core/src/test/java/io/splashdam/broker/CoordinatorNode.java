@@ -2,9 +2,6 @@ package io.splashdam.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.limit.Budget;
-import io.splashdam.broker.partition.NewProducers;
-import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -22,12 +19,15 @@ import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.routing.TransactionPeers;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.partition.LeaderServices;
+import io.splashdam.broker.partition.NewProducers;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.replication.FollowerFetch;

@@ -7,7 +7,6 @@ import static io.splashdam.broker.cluster.ErrorCode.NOT_ENOUGH_REPLICAS;
 import static io.splashdam.broker.cluster.ErrorCode.POLICY_VIOLATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.record.EndTransactionMarker;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.coordinator.TransactionWrite;
@@ -16,6 +15,7 @@ import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.EndTransactionMarker;
 import io.splashdam.broker.ring.AppendCallback;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -120,7 +120,10 @@ class ProducerLimitTest {
             builder.begin(ByteBuffer.allocate(128));
             builder.append(0, null, new byte[1]);
             append(builder.build(), AppendRule.VERIFIED_V2, EVE);
-            append(new EndTransactionMarker(false, 0).toBatch(1, (short) (epoch + 1), 0), AppendRule.MARKER_V2, Owner.NONE);
+            append(
+                    new EndTransactionMarker(false, 0).toBatch(1, (short) (epoch + 1), 0),
+                    AppendRule.MARKER_V2,
+                    Owner.NONE);
         }
 
         assertThat(node.partition(A).log().segments().all()).hasSize(2);

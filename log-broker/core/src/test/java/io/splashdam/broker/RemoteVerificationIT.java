@@ -11,13 +11,13 @@ import static io.splashdam.broker.cluster.ErrorCode.OPERATION_NOT_ATTEMPTED;
 import static io.splashdam.broker.cluster.ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.coordinator.TransactionWrite;
 import io.splashdam.broker.coordinator.group.offset.OffsetCommitRecords;
 import io.splashdam.broker.coordinator.routing.TransactionVerifier;
 import io.splashdam.broker.coordinator.routing.TransactionalWriter;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchBuilder;

@@ -3,15 +3,9 @@ package io.splashdam.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import io.splashdam.broker.access.SecurityFixtures;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.limit.Budget;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +13,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
@@ -40,6 +38,8 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,7 +74,8 @@ class StateLimitsIT {
         long first = newProducerId();
         assertThat(produce(eve, first, 0)).isEqualTo(Errors.NONE);
 
-        assertThat(fill(name -> produce(eve, newProducerId(), 0), Errors.POLICY_VIOLATION)).isEqualTo(47);
+        assertThat(fill(name -> produce(eve, newProducerId(), 0), Errors.POLICY_VIOLATION))
+                .isEqualTo(47);
         assertThat(produce(alice, newProducerId(), 0)).isEqualTo(Errors.NONE);
         restart();
 
@@ -82,7 +83,8 @@ class StateLimitsIT {
         assertThat(produce(eve, first, 0)).isEqualTo(Errors.NONE);
         assertThat(splashdam.client().endOffset(TOPIC, 0)).as("no duplicate").isEqualTo(49);
         assertThat(produce(eve, first, 1)).isEqualTo(Errors.NONE);
-        assertThat(fill(name -> produce(eve, newProducerId(), 0), Errors.POLICY_VIOLATION)).isEqualTo(2);
+        assertThat(fill(name -> produce(eve, newProducerId(), 0), Errors.POLICY_VIOLATION))
+                .isEqualTo(2);
         assertThat(produce(alice, newProducerId(), 0)).isEqualTo(Errors.NONE);
         broker.topics().delete(TOPIC).join();
         assertThat(broker.budgets().producers().used()).isZero();
@@ -93,8 +95,10 @@ class StateLimitsIT {
         settings.put("log.roll.ms", "1");
         start("max.producer.states", "16");
 
-        assertThat(fill(name -> produce(eve, newProducerId(), 0), Errors.POLICY_VIOLATION)).isEqualTo(12);
-        assertThat(fill(name -> produce(alice, newProducerId(), 0), Errors.POLICY_VIOLATION)).isEqualTo(3);
+        assertThat(fill(name -> produce(eve, newProducerId(), 0), Errors.POLICY_VIOLATION))
+                .isEqualTo(12);
+        assertThat(fill(name -> produce(alice, newProducerId(), 0), Errors.POLICY_VIOLATION))
+                .isEqualTo(3);
     }
 
     @Test
@@ -159,7 +163,11 @@ class StateLimitsIT {
         assertThat(create(eve, "t0")).isEqualTo(Errors.TOPIC_ALREADY_EXISTS);
         assertThat(create(alice, "other")).isEqualTo(Errors.NONE);
         var growth = new CreatePartitionsRequestData();
-        growth.topics().add(new CreatePartitionsRequestData.CreatePartitionsTopic().setName("t0").setCount(9).setAssignments(null));
+        growth.topics()
+                .add(new CreatePartitionsRequestData.CreatePartitionsTopic()
+                        .setName("t0")
+                        .setCount(9)
+                        .setAssignments(null));
         assertThat(errorOf(eve, growth, 3, CreatePartitionsResponseData.class)).isEqualTo(Errors.POLICY_VIOLATION);
         fill(this::configureGroup, Errors.POLICY_VIOLATION);
         broker.topics().delete("t0").join();
@@ -171,14 +179,15 @@ class StateLimitsIT {
         start("security.metadata.max.bytes", "5000");
         Function<String, Errors> allow = name -> errorOf(
                 eve,
-                new CreateAclsRequestData().setCreations(List.of(new CreateAclsRequestData.AclCreation()
-                        .setResourceType((byte) 2)
-                        .setResourceName(name)
-                        .setResourcePatternType((byte) 3)
-                        .setPrincipal("User:bob")
-                        .setHost("*")
-                        .setOperation((byte) 3)
-                        .setPermissionType((byte) 3))),
+                new CreateAclsRequestData()
+                        .setCreations(List.of(new CreateAclsRequestData.AclCreation()
+                                .setResourceType((byte) 2)
+                                .setResourceName(name)
+                                .setResourcePatternType((byte) 3)
+                                .setPrincipal("User:bob")
+                                .setHost("*")
+                                .setOperation((byte) 3)
+                                .setPermissionType((byte) 3))),
                 3,
                 CreateAclsResponseData.class);
 
@@ -237,27 +246,37 @@ class StateLimitsIT {
     }
 
     private static InitProducerIdResponseData init(RawClient client, String transactionalId) {
-        var request = new InitProducerIdRequestData().setTransactionalId(transactionalId).setTransactionTimeoutMs(60_000);
+        var request = new InitProducerIdRequestData()
+                .setTransactionalId(transactionalId)
+                .setTransactionTimeoutMs(60_000);
         return client.ask(request, 4, InitProducerIdResponseData.class);
     }
 
     private static Errors produce(RawClient client, long producerId, int sequence) {
         var records = MemoryRecords.withIdempotentRecords(
-                Compression.NONE, producerId, (short) 0, sequence, new SimpleRecord(System.currentTimeMillis(), new byte[1]));
+                Compression.NONE,
+                producerId,
+                (short) 0,
+                sequence,
+                new SimpleRecord(System.currentTimeMillis(), new byte[1]));
         var request = AuthorizedBroker.sample(new ProduceRequestData(), 9, TOPIC, Map.of("records", records));
         return errorOf(client, request.setTransactionalId(null), 9, ProduceResponseData.class);
     }
 
     private static Errors commit(RawClient client, String group) {
         var partition = new OffsetCommitRequestData.OffsetCommitRequestPartition();
-        var topic = new OffsetCommitRequestData.OffsetCommitRequestTopic().setName(TOPIC).setPartitions(List.of(partition));
+        var topic = new OffsetCommitRequestData.OffsetCommitRequestTopic()
+                .setName(TOPIC)
+                .setPartitions(List.of(partition));
         var request = new OffsetCommitRequestData().setGroupId(group).setTopics(List.of(topic));
         return errorOf(client, request, 8, OffsetCommitResponseData.class);
     }
 
     private static Errors joinAndLeave(RawClient client, String group) {
         var request = new ConsumerGroupHeartbeatRequestData().setGroupId(group).setMemberId("m");
-        request.setRebalanceTimeoutMs(1_000).setSubscribedTopicNames(List.of(TOPIC)).setTopicPartitions(List.of());
+        request.setRebalanceTimeoutMs(1_000)
+                .setSubscribedTopicNames(List.of(TOPIC))
+                .setTopicPartitions(List.of());
         Errors error = errorOf(client, request, 1, ConsumerGroupHeartbeatResponseData.class);
         client.ask(request.setMemberEpoch(-1), 1, ConsumerGroupHeartbeatResponseData.class);
         return error;
@@ -268,14 +287,18 @@ class StateLimitsIT {
                 .setV3AndBelowTransactionalId("first")
                 .setV3AndBelowProducerId(producer.producerId())
                 .setV3AndBelowProducerEpoch(producer.producerEpoch());
-        request.v3AndBelowTopics().add(new AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic()
-                .setName(topic)
-                .setPartitions(IntStream.range(0, count).boxed().toList()));
+        request.v3AndBelowTopics()
+                .add(new AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic()
+                        .setName(topic)
+                        .setPartitions(IntStream.range(0, count).boxed().toList()));
         return errorOf(eve, request, 3, AddPartitionsToTxnResponseData.class);
     }
 
     private static CreateTopicsRequestData.CreatableTopic topic(String name) {
-        return new CreateTopicsRequestData.CreatableTopic().setName(name).setNumPartitions(1).setReplicationFactor((short) 1);
+        return new CreateTopicsRequestData.CreatableTopic()
+                .setName(name)
+                .setNumPartitions(1)
+                .setReplicationFactor((short) 1);
     }
 
     private static Errors create(RawClient client, String name) {
@@ -285,15 +308,21 @@ class StateLimitsIT {
     }
 
     private Errors configureGroup(String group) {
-        var resource = new IncrementalAlterConfigsRequestData.AlterConfigsResource().setResourceType((byte) 32).setResourceName(group);
-        resource.configs().add(new IncrementalAlterConfigsRequestData.AlterableConfig().setName("consumer.session.timeout.ms").setValue("50000"));
+        var resource = new IncrementalAlterConfigsRequestData.AlterConfigsResource()
+                .setResourceType((byte) 32)
+                .setResourceName(group);
+        resource.configs()
+                .add(new IncrementalAlterConfigsRequestData.AlterableConfig()
+                        .setName("consumer.session.timeout.ms")
+                        .setValue("50000"));
         var request = new IncrementalAlterConfigsRequestData();
         request.resources().add(resource);
         return errorOf(eve, request, 1, IncrementalAlterConfigsResponseData.class);
     }
 
     private static Errors errorOf(RawClient client, ApiMessage request, int version, Class<? extends ApiMessage> type) {
-        Matcher code = Pattern.compile("[eE]rrorCode=(-?[1-9][0-9]*)").matcher(client.ask(request, version, type).toString());
+        Matcher code = Pattern.compile("[eE]rrorCode=(-?[1-9][0-9]*)")
+                .matcher(client.ask(request, version, type).toString());
         return code.find() ? Errors.forCode(Short.parseShort(code.group(1))) : Errors.NONE;
     }
 }

@@ -1,8 +1,8 @@
 package io.splashdam.broker.access;
 
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.observe.EventLine;
 
 /**

@@ -43,7 +43,6 @@ public record GroupConfig(
         }
     }
 
-
     static GroupConfig of(Settings settings) {
         return new GroupConfig(
                 settings.int32(BrokerSettings.GROUP_MIN_SESSION_TIMEOUT_MS),

@@ -1,11 +1,11 @@
 package io.splashdam.broker.controller;
 
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.controller.Controller.Outcome;
+import io.splashdam.broker.limit.Owner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,8 @@ public final class GroupConfigChanges {
         return config.current().group().changed(own, changes);
     }
 
-    private CompletableFuture<Outcome> change(String group, List<ConfigChange> changes, ConfigUpdate update, boolean validateOnly) {
+    private CompletableFuture<Outcome> change(
+            String group, List<ConfigChange> changes, ConfigUpdate update, boolean validateOnly) {
         if (group.isEmpty() || group.length() > MAX_ID_CHARS) {
             return CompletableFuture.completedFuture(new Outcome(
                     ErrorCode.INVALID_REQUEST,

@@ -1,15 +1,15 @@
 package io.splashdam.broker.controller;
 
-import java.util.List;
-import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.SecurityImage;
+import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.limit.Owner;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -54,7 +54,8 @@ public final class MetadataMemory {
     /** Runs a change of ACLs, users or quotas, or refuses it. Only administrators make these, so there are no shares. */
     <R> CompletableFuture<R> changeSecurity(
             ToLongFunction<SecurityImage> more, Supplier<CompletableFuture<R>> change, Function<Outcome, R> refused) {
-        return reserve(security, SECURITY, Owner.NONE, more.applyAsLong(images.get().security()), change, refused);
+        return reserve(
+                security, SECURITY, Owner.NONE, more.applyAsLong(images.get().security()), change, refused);
     }
 
     private <R> CompletableFuture<R> reserve(

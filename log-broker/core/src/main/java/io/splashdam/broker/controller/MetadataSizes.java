@@ -34,7 +34,9 @@ final class MetadataSizes {
         }
         long partitions = topic.assignment().isEmpty()
                 ? (long) topic.partitions() * REPLICA_BYTES
-                : ofAssigned(topic.assignment().stream().map(PartitionImage::replicas).toList());
+                : ofAssigned(topic.assignment().stream()
+                        .map(PartitionImage::replicas)
+                        .toList());
         return TOPIC_BYTES + partitions + of(topic.configs());
     }
 
@@ -91,7 +93,9 @@ final class MetadataSizes {
 
     static long of(SecurityImage image) {
         return image.acls().stream().mapToLong(MetadataSizes::of).sum()
-                + image.users().keySet().stream().mapToLong(MetadataSizes::ofUser).sum()
+                + image.users().keySet().stream()
+                        .mapToLong(MetadataSizes::ofUser)
+                        .sum()
                 + image.quotas().keySet().stream().mapToLong(MetadataSizes::of).sum();
     }
 

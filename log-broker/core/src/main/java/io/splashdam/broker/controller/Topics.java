@@ -1,6 +1,5 @@
 package io.splashdam.broker.controller;
 
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -12,6 +11,7 @@ import io.splashdam.broker.config.ReplicationDefaults;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.config.TransactionConfig;
 import io.splashdam.broker.controller.Controller.Outcome;
+import io.splashdam.broker.limit.Owner;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,8 @@ public final class Topics {
      *
      * @param image returns the current metadata
      */
-    public Topics(Controller controller, DynamicBrokerConfig config, Supplier<ClusterImage> image, MetadataMemory memory) {
+    public Topics(
+            Controller controller, DynamicBrokerConfig config, Supplier<ClusterImage> image, MetadataMemory memory) {
         this(controller, config, image, new ConcurrentHashMap<>(), memory, Owner.NONE);
     }
 
@@ -202,14 +203,16 @@ public final class Topics {
     /** Applies changes to the settings of a topic, in their order. Other settings stay as they are. */
     public CompletableFuture<Outcome> alterConfigs(String name, List<ConfigChange> changes, boolean validateOnly) {
         ConfigUpdate update = new ConfigUpdate(
-                changes, now -> TopicConfig.of(config.current(), now).with(changes).overrides());
+                changes,
+                now -> TopicConfig.of(config.current(), now).with(changes).overrides());
         long more = MetadataSizes.growthBy(configsOf(name), changes);
         return memory.changeTopic(name, owner, more, () -> controller.configureTopic(name, update, validateOnly));
     }
 
     /** Replaces all settings of the topic by {@code configs}. */
     public CompletableFuture<Outcome> replaceConfigs(String name, Map<String, String> configs, boolean validateOnly) {
-        ConfigUpdate update = ConfigUpdate.replacement(() -> TopicConfig.of(config.current(), configs).overrides());
+        ConfigUpdate update = ConfigUpdate.replacement(
+                () -> TopicConfig.of(config.current(), configs).overrides());
         long more = MetadataSizes.of(configs) - MetadataSizes.of(configsOf(name));
         return memory.changeTopic(name, owner, more, () -> controller.configureTopic(name, update, validateOnly));
     }
@@ -237,9 +240,11 @@ public final class Topics {
         if (added > MAX_NEW_PARTITIONS_PER_REQUEST && topic != null) {
             return CompletableFuture.completedFuture(tooMany(added));
         }
-        int factor = topic == null ? 1 : image.get().partition(topic, 0).replicas().size();
+        int factor =
+                topic == null ? 1 : image.get().partition(topic, 0).replicas().size();
         long more = MetadataSizes.ofNew(image.get(), added, factor, assignments == null ? List.of() : assignments);
-        return memory.changeTopic(name, owner, more, () -> controller.addPartitions(name, total, assignments, validateOnly));
+        return memory.changeTopic(
+                name, owner, more, () -> controller.addPartitions(name, total, assignments, validateOnly));
     }
 
     static Outcome cannotGrow(String internalTopic) {

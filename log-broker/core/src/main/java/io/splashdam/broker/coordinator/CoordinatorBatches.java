@@ -1,11 +1,11 @@
 package io.splashdam.broker.coordinator;
 
 import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.EndTransactionMarker;
 import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.broker.record.RecordView;
 import java.nio.ByteBuffer;
 import java.util.List;

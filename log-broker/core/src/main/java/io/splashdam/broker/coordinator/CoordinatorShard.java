@@ -1,6 +1,7 @@
 package io.splashdam.broker.coordinator;
 
 import io.splashdam.broker.limit.Owner;
+
 /**
  * Defines the state machine of a coordinator for one partition of its internal topic. Pure: it uses no clock, file,
  * thread or logger.

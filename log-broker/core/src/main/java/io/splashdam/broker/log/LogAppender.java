@@ -241,7 +241,8 @@ public final class LogAppender {
         Segment active = before.segment();
         if (active.isFullFor(staged.sizeBytes(), staged.nextOffset() - 1, log.config())
                 || (!staged.aborts().isEmpty() && active.transactions().isFull())
-                || (active.isDueFor(staged.maxTimestampMs(), nowMs, log.config()) && !isTooEarlyToRoll(active, nowMs))) {
+                || (active.isDueFor(staged.maxTimestampMs(), nowMs, log.config())
+                        && !isTooEarlyToRoll(active, nowMs))) {
             rollWithoutStaged(nowMs);
         }
         return log.end().segment();

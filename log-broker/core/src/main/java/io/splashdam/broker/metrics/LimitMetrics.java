@@ -16,7 +16,9 @@ public record LimitMetrics(Budgets budgets, Runnable update) implements MetricSo
         update.run();
         for (Budget budget : budgets.all()) {
             page.bound(budget.setting(), budget.used(), budget.limit());
-            page.counter("splashdam_bound_refusals_total", "Refusals of state because of a limit or a user's share of it.")
+            page.counter(
+                            "splashdam_bound_refusals_total",
+                            "Refusals of state because of a limit or a user's share of it.")
                     .add(budget.refusals(), "bound", budget.setting());
         }
     }

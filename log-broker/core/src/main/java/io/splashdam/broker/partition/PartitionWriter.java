@@ -1,10 +1,9 @@
 package io.splashdam.broker.partition;
 
-import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.limit.Budget;
-import java.util.HashMap;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.log.LogAppender;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TimestampType;
@@ -17,6 +16,7 @@ import io.splashdam.broker.record.EndTransactionMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,8 +1,8 @@
 package io.splashdam.broker.producer;
 
-import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.producer.SequenceCheck.Duplicate;
 import io.splashdam.broker.producer.SequenceCheck.Rejected;
 import io.splashdam.broker.record.BatchView;

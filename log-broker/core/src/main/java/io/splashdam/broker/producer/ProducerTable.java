@@ -1,7 +1,7 @@
 package io.splashdam.broker.producer;
 
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

@@ -1,11 +1,11 @@
 package io.splashdam.broker.producer;
 
-import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.limit.Budget;
-import org.jspecify.annotations.Nullable;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the second batch of a new producer from overtaking its first one, which may have failed because of an election.

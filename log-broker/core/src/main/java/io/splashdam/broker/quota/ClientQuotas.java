@@ -1,10 +1,10 @@
 package io.splashdam.broker.quota;
 
-import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.cluster.security.QuotaEntity;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.QuotaConfig;
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.observe.MetricPage;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,7 +1,7 @@
 package io.splashdam.broker.ring;
 
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.limit.Owner;
 
 /**
  * Receives the result of an append. Either {@link #onAppended} or {@link #onRejected} is called, exactly once: on a

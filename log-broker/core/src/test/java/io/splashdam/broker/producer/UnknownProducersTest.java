@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class UnknownProducersTest {
-    private final UnknownProducers producers = new UnknownProducers(Budget.unlimited().newLedger());
+    private final UnknownProducers producers =
+            new UnknownProducers(Budget.unlimited().newLedger());
 
     private List<Boolean> accepted(Integer... sequences) {
         return Stream.of(sequences)

@@ -1,7 +1,5 @@
 package io.splashdam.broker.simulation;
 
-import io.splashdam.broker.limit.Budgets;
-import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.ShardLogs;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -18,6 +16,8 @@ import io.splashdam.broker.coordinator.transaction.EmbeddedProducerResponse;
 import io.splashdam.broker.coordinator.transaction.InitProducerRequest;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.coordinator.transaction.TransactionListener;
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.local.SimulatedTransactions;
 import io.splashdam.broker.local.TransactionalProducers;
 import io.splashdam.broker.log.Durability;
@@ -518,7 +518,13 @@ final class WholeTransactionSimulation {
         DefectiveRing seenRing = new DefectiveRing(ring, defect);
         BrokerConfig settings = BrokerConfig.defaults();
         GroupCoordinator groups = new GroupCoordinator(
-                settings.group(), ShardPartitioner.of(2), 1_000_000, random, GroupListener.NONE, () -> image, Budgets.unlimited());
+                settings.group(),
+                ShardPartitioner.of(2),
+                1_000_000,
+                random,
+                GroupListener.NONE,
+                () -> image,
+                Budgets.unlimited());
         TransactionCoordinator transactions = new TransactionCoordinator(
                 settings.transaction(),
                 ShardPartitioner.of(2),
@@ -526,7 +532,8 @@ final class WholeTransactionSimulation {
                 (markers, term) -> CompletableFuture.completedFuture(Set.of()),
                 () -> CompletableFuture.completedFuture(nextProducerId++),
                 () -> true,
-                TransactionListener.NONE, Budget.unlimited());
+                TransactionListener.NONE,
+                Budget.unlimited());
         for (int shard = 0; shard < 2; shard++) {
             groups.elect(shard, starts, ShardLogs.of(i -> partition(ClusterImage.OFFSETS_TOPIC, i), seenRing, clock()));
             transactions.elect(

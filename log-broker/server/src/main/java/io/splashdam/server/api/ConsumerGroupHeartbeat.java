@@ -43,8 +43,8 @@ record ConsumerGroupHeartbeat(GroupCoordinator groups) implements RequestHandler
                         .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
             }
         }
-        return groups.onBehalfOf(requestContext.permissions().owner()).consumerHeartbeat(
-                        toCore(request, requestContext), requestContext.version() >= FIRST_WITH_CLIENTS_ID)
+        return groups.onBehalfOf(requestContext.permissions().owner())
+                .consumerHeartbeat(toCore(request, requestContext), requestContext.version() >= FIRST_WITH_CLIENTS_ID)
                 .thenApply(ConsumerGroupHeartbeat::toWire);
     }
 

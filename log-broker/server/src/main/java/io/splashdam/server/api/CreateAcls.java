@@ -7,8 +7,8 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
-import io.splashdam.broker.controller.LimitedSecurityChanges;
 import io.splashdam.broker.controller.Controller.Outcome;
+import io.splashdam.broker.controller.LimitedSecurityChanges;
 import io.splashdam.broker.controller.SecurityChanges;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires ALTER on the cluster.
  */
-record CreateAcls(LimitedSecurityChanges changes, Authorizer authorizer) implements RequestHandler<CreateAclsRequestData> {
+record CreateAcls(LimitedSecurityChanges changes, Authorizer authorizer)
+        implements RequestHandler<CreateAclsRequestData> {
     @Override
     public CompletionStage<? extends ApiMessage> handle(CreateAclsRequestData request, RequestContext requestContext) {
         Permissions permissions = requestContext.permissions();

@@ -1,9 +1,9 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.TopicNames;
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.server.wire.FetchRequest;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -42,7 +42,9 @@ record JoinGroup(GroupCoordinator groups) implements RequestHandler<JoinGroupReq
                     .setProtocolName(version < FIRST_WITH_NULL_PROTOCOL ? "" : null));
         }
 
-        return groups.onBehalfOf(requestContext.permissions().owner()).joinGroup(toCore(request, requestContext)).thenApply(response -> toWire(response, version));
+        return groups.onBehalfOf(requestContext.permissions().owner())
+                .joinGroup(toCore(request, requestContext))
+                .thenApply(response -> toWire(response, version));
     }
 
     private static JoinRequest toCore(JoinGroupRequestData request, RequestContext requestContext) {

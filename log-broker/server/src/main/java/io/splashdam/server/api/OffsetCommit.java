@@ -72,7 +72,8 @@ record OffsetCommit(Supplier<ClusterImage> images, GroupCoordinator groups)
         if (commits.isEmpty()) {
             return Futures.completed(response);
         }
-        return groups.onBehalfOf(permissions.owner()).commitOffsets(toCore(request, commits, requestContext.version()))
+        return groups.onBehalfOf(permissions.owner())
+                .commitOffsets(toCore(request, commits, requestContext.version()))
                 .thenApply(result -> {
                     for (int i = 0; i < committed.size(); i++) {
                         committed.get(i).setErrorCode(result.errors().get(i).code());

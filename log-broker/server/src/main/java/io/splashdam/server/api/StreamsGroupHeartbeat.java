@@ -53,15 +53,17 @@ record StreamsGroupHeartbeat(Supplier<ClusterImage> images, GroupCoordinator gro
             return Futures.completed(StreamsHeartbeatMessages.toWire(refusal, requestContext.version()));
         }
         RequestThrottle throttle = requestContext.throttle().forLaterMutations();
-        return groups.onBehalfOf(requestContext.permissions().owner()).streamsHeartbeat(request).thenCompose(response -> {
-            StreamsGroupHeartbeatResponseData wire =
-                    StreamsHeartbeatMessages.toWire(response, requestContext.version());
-            return response.missingTopics().isEmpty()
-                    ? Futures.completed(wire)
-                    : topicCreation
-                            .create(response.missingTopics(), requestContext, throttle)
-                            .thenApply(problem -> withProblem(wire, problem));
-        });
+        return groups.onBehalfOf(requestContext.permissions().owner())
+                .streamsHeartbeat(request)
+                .thenCompose(response -> {
+                    StreamsGroupHeartbeatResponseData wire =
+                            StreamsHeartbeatMessages.toWire(response, requestContext.version());
+                    return response.missingTopics().isEmpty()
+                            ? Futures.completed(wire)
+                            : topicCreation
+                                    .create(response.missingTopics(), requestContext, throttle)
+                                    .thenApply(problem -> withProblem(wire, problem));
+                });
     }
 
     private @Nullable StreamsHeartbeatResponse refusal(StreamsHeartbeatRequest request, Permissions permissions) {

@@ -43,7 +43,8 @@ record SyncGroup(GroupCoordinator groups) implements RequestHandler<SyncGroupReq
         for (SyncGroupRequestAssignment each : request.assignments()) {
             assignments.add(new MemberAssignment(each.memberId(), each.assignment()));
         }
-        return groups.onBehalfOf(requestContext.permissions().owner()).syncGroup(new SyncRequest(
+        return groups.onBehalfOf(requestContext.permissions().owner())
+                .syncGroup(new SyncRequest(
                         request.groupId(),
                         request.generationId(),
                         request.memberId(),

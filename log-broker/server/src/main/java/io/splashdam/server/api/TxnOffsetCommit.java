@@ -120,7 +120,9 @@ record TxnOffsetCommit(Supplier<ClusterImage> images, Topics topics, Transaction
                 commits.offsets());
         TransactionalWriter writer = new TransactionalWriter(
                 request.transactionalId(), request.producerId(), request.producerEpoch(), version >= FIRST_THAT_ADDS);
-        return verifier.commitOffsets(writer, commit, requestContext.permissions().owner()).thenApply(committed -> response(commits, committed, version));
+        return verifier.commitOffsets(
+                        writer, commit, requestContext.permissions().owner())
+                .thenApply(committed -> response(commits, committed, version));
     }
 
     private static TxnOffsetCommitResponseData response(Commits commits, CommitResponse committed, short version) {

@@ -2,9 +2,9 @@ package io.splashdam.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.server.wire.FetchRequest;
 import io.splashdam.server.wire.RequestedTopic;
 import java.util.ArrayList;

@@ -2,8 +2,6 @@ package io.splashdam.server.forward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.limit.Budgets;
-import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -14,7 +12,9 @@ import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.config.ConfigChange.Op;
 import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.controller.Topics;
+import io.splashdam.broker.limit.Budgets;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -124,7 +124,11 @@ class ForwardingControllerTest {
     }
 
     private Topics topics(Map<String, String> settings) {
-        return new Topics(controller, new DynamicBrokerConfig(BrokerConfig.of(settings)), () -> image, new MetadataMemory(Budgets.unlimited(), () -> image));
+        return new Topics(
+                controller,
+                new DynamicBrokerConfig(BrokerConfig.of(settings)),
+                () -> image,
+                new MetadataMemory(Budgets.unlimited(), () -> image));
     }
 
     private CompletableFuture<ByteBuffer> receive(ByteBuffer request) {

@@ -1,13 +1,12 @@
 package io.splashdam.broker.coordinator.group;
 
-import io.splashdam.broker.coordinator.WakeUps;
-import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.GroupConfig;
 import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.Decision;
 import io.splashdam.broker.coordinator.DecisionBuilder;
 import io.splashdam.broker.coordinator.PendingRequest;
+import io.splashdam.broker.coordinator.WakeUps;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroupState;
 import io.splashdam.broker.coordinator.group.classic.ClassicJoin;
@@ -23,6 +22,7 @@ import io.splashdam.broker.coordinator.group.classic.LeaveResponse;
 import io.splashdam.broker.coordinator.group.classic.SyncRequest;
 import io.splashdam.broker.coordinator.group.classic.SyncResponse;
 import io.splashdam.broker.coordinator.group.offset.GroupStore;
+import io.splashdam.broker.limit.KeyedLedger;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;

@@ -1,6 +1,5 @@
 package io.splashdam.broker.coordinator.group;
 
-import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
@@ -41,6 +40,7 @@ import io.splashdam.broker.coordinator.group.consumer.Migration;
 import io.splashdam.broker.coordinator.group.consumer.OwnedPartitions;
 import io.splashdam.broker.coordinator.group.consumer.TimerQueue;
 import io.splashdam.broker.coordinator.group.offset.GroupStore;
+import io.splashdam.broker.limit.KeyedLedger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

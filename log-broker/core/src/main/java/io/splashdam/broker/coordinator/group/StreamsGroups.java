@@ -1,6 +1,5 @@
 package io.splashdam.broker.coordinator.group;
 
-import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.StreamsGroupConfig;
@@ -25,6 +24,7 @@ import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
 import io.splashdam.broker.coordinator.group.streams.StreamsMember;
 import io.splashdam.broker.coordinator.group.streams.StreamsMembership;
 import io.splashdam.broker.coordinator.group.streams.TransientState;
+import io.splashdam.broker.limit.KeyedLedger;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -125,7 +125,8 @@ final class StreamsGroups {
         StreamsGroupSettings settings = StreamsGroupSettings.of(config, image.groupConfigs(groupId));
         TransientState state = states.get(groupId);
         if (state == null) {
-            state = new TransientState(groupId, decisionBuilder.nowMs() + settings.initialRebalanceDelayMs(), random, memory);
+            state = new TransientState(
+                    groupId, decisionBuilder.nowMs() + settings.initialRebalanceDelayMs(), random, memory);
         }
         StreamsDraft draft = new StreamsDraft(group);
         if (store.group(groupId) != null) {

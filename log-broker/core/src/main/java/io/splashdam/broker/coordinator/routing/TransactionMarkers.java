@@ -1,6 +1,5 @@
 package io.splashdam.broker.coordinator.routing;
 
-import io.splashdam.broker.partition.NewProducers;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -8,6 +7,7 @@ import io.splashdam.broker.coordinator.TransactionWrite;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.transaction.MarkerWriter;
 import io.splashdam.broker.partition.AppendRule;
+import io.splashdam.broker.partition.NewProducers;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.producer.ProducerStates;
 import io.splashdam.broker.producer.SequenceCheck;
@@ -57,8 +57,7 @@ public final class TransactionMarkers implements MarkerWriter {
     }
 
     private CompletionStage<ErrorCode> passToGroups(Partition partition, TransactionWrite.EndMarker marker) {
-        return ProducerCheck.inCluster(
-                        ring, partition, () -> check(partition, marker))
+        return ProducerCheck.inCluster(ring, partition, () -> check(partition, marker))
                 .thenCompose(error -> error.isNone()
                         ? groups.endTransaction(partition.number(), marker)
                         : CompletableFuture.completedFuture(error));

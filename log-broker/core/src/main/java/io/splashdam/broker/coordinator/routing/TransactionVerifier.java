@@ -1,7 +1,5 @@
 package io.splashdam.broker.coordinator.routing;
 
-import io.splashdam.broker.limit.Owner;
-import java.util.function.Supplier;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
@@ -12,6 +10,7 @@ import io.splashdam.broker.coordinator.group.offset.CommitResponse;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsResponse;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.ring.Ring;
@@ -24,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,7 +125,8 @@ public final class TransactionVerifier {
     }
 
     /** Verifies the group's partition of {@code __consumer_offsets}, and commits offsets within the transaction. */
-    public CompletionStage<CommitResponse> commitOffsets(TransactionalWriter writer, CommitRequest request, Owner owner) {
+    public CompletionStage<CommitResponse> commitOffsets(
+            TransactionalWriter writer, CommitRequest request, Owner owner) {
         Partition partition =
                 leaders.local(new TopicPartition(ClusterImage.OFFSETS_TOPIC, groups.partitionFor(request.groupId())));
         if (partition == null) {
@@ -139,7 +140,11 @@ public final class TransactionVerifier {
     }
 
     private CompletionStage<CommitResponse> commitVerified(
-            TransactionalWriter writer, CommitRequest request, Owner owner, Partition partition, Verification verification) {
+            TransactionalWriter writer,
+            CommitRequest request,
+            Owner owner,
+            Partition partition,
+            Verification verification) {
         if (!verification.errorOf(partition).isNone()) {
             return failed(request, verification.errorOf(partition));
         }
@@ -149,7 +154,8 @@ public final class TransactionVerifier {
                 : ErrorCode.INVALID_COMMIT_OFFSET_SIZE;
         return ProducerCheck.inCluster(ring, partition, check)
                 .thenCompose(error -> error.isNone()
-                        ? groups.onBehalfOf(owner).commitOffsetsInTransaction(request, writer.producerId(), writer.epoch(), isStillOpen)
+                        ? groups.onBehalfOf(owner)
+                                .commitOffsetsInTransaction(request, writer.producerId(), writer.epoch(), isStillOpen)
                         : failed(request, error));
     }
 

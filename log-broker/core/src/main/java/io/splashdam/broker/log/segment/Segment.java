@@ -50,7 +50,9 @@ public final class Segment {
         this.disk = files.disk();
         this.baseOffset = baseOffset;
         this.stem = directory + '/' + LogFiles.name(baseOffset);
-        this.transactions = isNew ? TransactionIndex.empty(disk, stem, baseOffset) : TransactionIndex.existing(disk, stem, baseOffset);
+        this.transactions = isNew
+                ? TransactionIndex.empty(disk, stem, baseOffset)
+                : TransactionIndex.existing(disk, stem, baseOffset);
         this.file = new PooledFile(files, stem + LogFiles.LOG, this::dropIndexes);
         this.indexFiles = new IndexFiles(disk, stem, baseOffset);
         this.sizeBytes = sizeBytes;

@@ -1,10 +1,10 @@
 package io.splashdam.broker.log.segment;
 
-import java.lang.ref.SoftReference;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -235,7 +235,8 @@ public final class TransactionIndex {
             if (digestOfFile != expected) {
                 entries = null;
                 digestOfFile = expected;
-                throw new CorruptLogException(path, 0, baseOffset, "the digest is wrong; the next start rebuilds the file");
+                throw new CorruptLogException(
+                        path, 0, baseOffset, "the digest is wrong; the next start rebuilds the file");
             }
         }
         return known;

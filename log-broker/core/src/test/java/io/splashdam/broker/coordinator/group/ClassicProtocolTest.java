@@ -248,8 +248,7 @@ class ClassicProtocolTest {
 
     @Test
     void newMembersAreRejectedWhileTheMemoryLimitIsReached() {
-        GroupCoordinatorFixture small =
-                GroupCoordinatorFixture.withMembersLimit(5_500);
+        GroupCoordinatorFixture small = GroupCoordinatorFixture.withMembersLimit(5_500);
         JoinResponse first = small.stableAlone("g");
         JoinResponse other = small.stableAlone("g2");
         assertThat(answer(small.sync("g2", other, other.memberId() + "=" + "a".repeat(1_000)))

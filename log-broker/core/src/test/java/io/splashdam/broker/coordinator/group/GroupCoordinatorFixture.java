@@ -2,8 +2,6 @@ package io.splashdam.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.limit.Budgets;
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.BrokerConfig;
@@ -38,6 +36,8 @@ import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse.FetchedOffset;
+import io.splashdam.broker.limit.Budgets;
+import io.splashdam.broker.limit.Owner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -77,7 +77,16 @@ public final class GroupCoordinatorFixture {
 
     /** Creates a coordinator with one shard and these settings for its limits. */
     public GroupCoordinatorFixture(Map<String, String> limits) {
-        this(config(0, Integer.MAX_VALUE), 1, 1, new MemoryShardLog(1), 1_000_000, 1_000_000, 1_800_000_000_000L, ClusterImage.empty("c", 1), limits);
+        this(
+                config(0, Integer.MAX_VALUE),
+                1,
+                1,
+                new MemoryShardLog(1),
+                1_000_000,
+                1_000_000,
+                1_800_000_000_000L,
+                ClusterImage.empty("c", 1),
+                limits);
     }
 
     public GroupCoordinatorFixture(GroupConfig config, int partitions, long seed) {
@@ -85,7 +94,16 @@ public final class GroupCoordinatorFixture {
     }
 
     GroupCoordinatorFixture(GroupConfig config, int partitions, long seed, MemoryShardLog log, int maxBatchBytes) {
-        this(config, partitions, seed, log, maxBatchBytes, 1_000_000, 1_800_000_000_000L, ClusterImage.empty("c", 1), Map.of());
+        this(
+                config,
+                partitions,
+                seed,
+                log,
+                maxBatchBytes,
+                1_000_000,
+                1_800_000_000_000L,
+                ClusterImage.empty("c", 1),
+                Map.of());
     }
 
     private GroupCoordinatorFixture(

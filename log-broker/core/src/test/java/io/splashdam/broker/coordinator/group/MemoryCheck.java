@@ -27,9 +27,14 @@ final class MemoryCheck {
             expected.members().add(group.groupId(), bytes + (stored == null ? 0 : stored.sizeBytes()));
         }
         for (ConsumerGroup group : shard.store().consumerGroups()) {
-            expected.members().add(group.groupId(), GroupMemory.ELEMENT_BYTES + anew(group).sizeBytes());
+            expected.members()
+                    .add(
+                            group.groupId(),
+                            GroupMemory.ELEMENT_BYTES + anew(group).sizeBytes());
         }
-        assertThat(shard.memory().members().total()).as("bytes of members").isEqualTo(expected.members().total());
+        assertThat(shard.memory().members().total())
+                .as("bytes of members")
+                .isEqualTo(expected.members().total());
     }
 
     private static ConsumerGroup anew(ConsumerGroup group) {

@@ -2,7 +2,6 @@ package io.splashdam.broker.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.BrokerConfig;
@@ -12,6 +11,7 @@ import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.MemoryShardLog;
 import io.splashdam.broker.coordinator.ShardPartitioner;
 import io.splashdam.broker.coordinator.ShardTerm;
+import io.splashdam.broker.limit.Budget;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +58,8 @@ final class TransactionSimulation {
                 this::write,
                 () -> CompletableFuture.completedFuture(nextProducerId++),
                 () -> isVersion2,
-                TransactionListener.NONE, Budget.unlimited());
+                TransactionListener.NONE,
+                Budget.unlimited());
         for (int partition = 0; partition < PARTITIONS; partition++) {
             coordinator.elect(partition, 0, log);
         }
@@ -145,7 +146,8 @@ final class TransactionSimulation {
                     1_000_000,
                     () -> isVersion2,
                     TransactionListener.NONE,
-                    Map.of(), Budget.unlimited());
+                    Map.of(),
+                    Budget.unlimited());
             for (CoordinatorRecord record : log.records(partition)) {
                 fresh.replay(record, now());
             }

@@ -2,13 +2,13 @@ package io.splashdam.broker.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.MemoryShardLog;
 import io.splashdam.broker.coordinator.ShardPartitioner;
+import io.splashdam.broker.limit.Budget;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +28,8 @@ class TransactionTimeoutTest {
             (markers, term) -> CompletableFuture.completedFuture(Set.of()),
             () -> CompletableFuture.completedFuture(7L),
             () -> true,
-            TransactionListener.NONE, Budget.unlimited());
+            TransactionListener.NONE,
+            Budget.unlimited());
     private long nowMs = 1_000;
     private long wallMs = 1_000_000;
 

@@ -1,6 +1,5 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -13,6 +12,7 @@ import io.splashdam.broker.coordinator.transaction.AddPartitionsResponse;
 import io.splashdam.broker.coordinator.transaction.EndTransactionRequest;
 import io.splashdam.broker.coordinator.transaction.InitProducerRequest;
 import io.splashdam.broker.coordinator.transaction.ProducerIdResponse;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchBuilder;

@@ -1,12 +1,12 @@
 package io.splashdam.broker.coordinator.group.classic;
 
-import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.DecisionBuilder;
 import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.PendingRequest;
 import io.splashdam.broker.coordinator.group.classic.JoinResponse.JoinedMember;
 import io.splashdam.broker.coordinator.group.classic.StoredGroup.StoredMember;
+import io.splashdam.broker.limit.KeyedLedger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

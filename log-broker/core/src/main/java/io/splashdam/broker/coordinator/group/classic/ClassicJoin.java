@@ -1,11 +1,11 @@
 package io.splashdam.broker.coordinator.group.classic;
 
-import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.GroupConfig;
 import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.DecisionBuilder;
 import io.splashdam.broker.coordinator.PendingRequest;
+import io.splashdam.broker.limit.KeyedLedger;
 import java.util.List;
 import java.util.UUID;
 import java.util.random.RandomGenerator;

@@ -61,7 +61,9 @@ public final class ClassicMember {
 
     /** Returns the memory in bytes that the member needs; see {@link GroupMemory}. */
     public long sizeBytes() {
-        return sizeBytes(clientId, clientHost, groupInstanceId, protocols) + GroupMemory.bytesOf(memberId) + assignment.length;
+        return sizeBytes(clientId, clientHost, groupInstanceId, protocols)
+                + GroupMemory.bytesOf(memberId)
+                + assignment.length;
     }
 
     /** Returns the estimated memory usage of a member with this metadata, without its assignment. */

@@ -1,11 +1,11 @@
 package io.splashdam.broker.coordinator.group.classic;
 
-import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.DecisionBuilder;
 import io.splashdam.broker.coordinator.PendingRequest;
 import io.splashdam.broker.coordinator.group.classic.SyncRequest.MemberAssignment;
+import io.splashdam.broker.limit.KeyedLedger;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

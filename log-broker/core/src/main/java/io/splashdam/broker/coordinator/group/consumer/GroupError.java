@@ -1,7 +1,7 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
-import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.limit.Budget;
 
 /** Holds the error of a rejected request, with a message for the client. */
 public record GroupError(ErrorCode error, String message) {

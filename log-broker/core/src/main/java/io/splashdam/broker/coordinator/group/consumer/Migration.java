@@ -1,6 +1,5 @@
 package io.splashdam.broker.coordinator.group.consumer;
 
-import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
@@ -12,6 +11,7 @@ import io.splashdam.broker.coordinator.group.classic.ClassicMember;
 import io.splashdam.broker.coordinator.group.classic.GroupMetadataRecords;
 import io.splashdam.broker.coordinator.group.consumer.ConsumerProtocol.ReadAssignment;
 import io.splashdam.broker.coordinator.group.consumer.ConsumerProtocol.Subscription;
+import io.splashdam.broker.limit.KeyedLedger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

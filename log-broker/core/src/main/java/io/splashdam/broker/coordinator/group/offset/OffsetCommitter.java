@@ -1,9 +1,5 @@
 package io.splashdam.broker.coordinator.group.offset;
 
-import io.splashdam.broker.limit.KeyedLedger;
-import java.util.Objects;
-import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.GroupConfig;
 import io.splashdam.broker.coordinator.ClockReading;
@@ -15,8 +11,12 @@ import io.splashdam.broker.coordinator.group.classic.ClassicMember;
 import io.splashdam.broker.coordinator.group.classic.ClassicRebalance;
 import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest.PartitionCommit;
+import io.splashdam.broker.limit.KeyedLedger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,12 @@ public final class OffsetCommitter {
     private final KeyedLedger memory;
 
     /** Creates the handler for one shard. */
-    public OffsetCommitter(GroupConfig config, int maxDecisionBytes, ClassicRebalance classicRebalance, GroupStore store, KeyedLedger memory) {
+    public OffsetCommitter(
+            GroupConfig config,
+            int maxDecisionBytes,
+            ClassicRebalance classicRebalance,
+            GroupStore store,
+            KeyedLedger memory) {
         this.config = config;
         this.maxDecisionBytes = maxDecisionBytes;
         this.classicRebalance = classicRebalance;
@@ -92,7 +97,8 @@ public final class OffsetCommitter {
         }
         return memory.admit(request.groupId(), more)
                 ? write(request, each -> true, decisionBuilder)
-                : CommitResponse.failed(ErrorCode.INVALID_COMMIT_OFFSET_SIZE, request.offsets().size());
+                : CommitResponse.failed(
+                        ErrorCode.INVALID_COMMIT_OFFSET_SIZE, request.offsets().size());
     }
 
     private static ErrorCode checkNamed(@Nullable ClassicGroup group, CommitRequest request) {
@@ -205,14 +211,14 @@ public final class OffsetCommitter {
                 continue;
             }
             CoordinatorRecord record = OffsetCommitRecords.commit(
-                    keyOf(request, each),
-                    committed(each, metadata, request.retentionMs(), decisionBuilder.now()));
+                    keyOf(request, each), committed(each, metadata, request.retentionMs(), decisionBuilder.now()));
             records.add(record);
             bytes += record.sizeBytes();
             errors.add(ErrorCode.NONE);
             if (bytes > maxDecisionBytes) {
                 // A commit must be written completely or not at all, so it must fit into one batch.
-                return CommitResponse.failed(ErrorCode.INVALID_COMMIT_OFFSET_SIZE, request.offsets().size());
+                return CommitResponse.failed(
+                        ErrorCode.INVALID_COMMIT_OFFSET_SIZE, request.offsets().size());
             }
         }
         records.forEach(decisionBuilder::append);

@@ -1,9 +1,9 @@
 package io.splashdam.broker.coordinator.group.offset;
 
-import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.group.offset.GroupStore.StoredOffset;
 import io.splashdam.broker.coordinator.group.offset.OffsetCommitRecords.Key;
+import io.splashdam.broker.limit.KeyedLedger;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -53,8 +53,13 @@ public record MemberMetadata(
     }
 
     long sizeBytes() {
-        long bytes = GroupMemory.MEMBER_BYTES + GroupMemory.bytesOf(clientId) + GroupMemory.bytesOf(clientHost) + GroupMemory.bytesOf(processId);
+        long bytes = GroupMemory.MEMBER_BYTES
+                + GroupMemory.bytesOf(clientId)
+                + GroupMemory.bytesOf(clientHost)
+                + GroupMemory.bytesOf(processId);
         bytes += GroupMemory.bytesOf(instanceId) + GroupMemory.bytesOf(rackId);
-        return bytes + (endpoint == null ? 0 : GroupMemory.bytesOf(endpoint.host())) + GroupTopology.sizeBytes(clientTags);
+        return bytes
+                + (endpoint == null ? 0 : GroupMemory.bytesOf(endpoint.host()))
+                + GroupTopology.sizeBytes(clientTags);
     }
 }

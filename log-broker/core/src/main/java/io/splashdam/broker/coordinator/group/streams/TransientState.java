@@ -1,10 +1,10 @@
 package io.splashdam.broker.coordinator.group.streams;
 
-import java.lang.ref.WeakReference;
-import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.group.consumer.CurrentAssignment;
+import io.splashdam.broker.limit.KeyedLedger;
+import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,8 @@ public final class TransientState {
     private @Nullable Configuration last;
 
     /** The last result of {@link #configured}, with its inputs. It does not keep a former image in memory. */
-    private record Configuration(GroupTopology topology, WeakReference<ClusterImage> image, ConfiguredTopology result) {}
+    private record Configuration(
+            GroupTopology topology, WeakReference<ClusterImage> image, ConfiguredTopology result) {}
 
     /**
      * Creates the state of a group that gets its first member or was loaded.
