@@ -1,9 +1,13 @@
 package io.splashdam.broker.coordinator.transaction;
 
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.Completion;
 import io.splashdam.broker.coordinator.PendingRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -56,7 +60,19 @@ final class TransactionEntry {
         return stored.state().isPrepared() ? Math.min(next, retryAtMs) : next;
     }
 
-    long timesOutAtMs() {
+    void failExpiredWaiters(ClockReading now, List<Completion<?>> completions) {
+        while (!waiters.isEmpty() && waiters.element().untilMs() <= now.nowMs()) {
+            completions.add(new Completion<>(
+                    waiters.remove().pendingRequest(),
+                    AddPartitionsResponse.failed(ErrorCode.CONCURRENT_TRANSACTIONS)));
+        }
+    }
+
+    boolean hasTimedOut(ClockReading now) {
+        return stored.state() == TransactionState.ONGOING && timesOutAtMs() <= now.nowMs();
+    }
+
+    private long timesOutAtMs() {
         return startedAtMs + stored.timeoutMs();
     }
 }

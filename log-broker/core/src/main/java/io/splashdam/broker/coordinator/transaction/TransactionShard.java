@@ -427,8 +427,8 @@ final class TransactionShard implements CoordinatorShard {
                 break;
             }
             TransactionEntry entry = Objects.requireNonNull(entries.get(transactionalId));
-            failExpiredWaiters(entry, now, completions);
-            if (!hasTimedOut(entry, now)) {
+            entry.failExpiredWaiters(now, completions);
+            if (!entry.hasTimedOut(now)) {
                 retryMarkers(entry, now, effects);
                 schedule(entry);
             } else {
@@ -440,19 +440,6 @@ final class TransactionShard implements CoordinatorShard {
             expire(now, records);
         }
         return new Decision(records, completions, effects, null);
-    }
-
-    private static void failExpiredWaiters(TransactionEntry entry, ClockReading now, List<Completion<?>> completions) {
-        for (Waiter first = entry.waiters.peek(); first != null && first.untilMs() <= now.nowMs(); ) {
-            completions.add(new Completion<>(
-                    first.pendingRequest(), AddPartitionsResponse.failed(ErrorCode.CONCURRENT_TRANSACTIONS)));
-            entry.waiters.remove();
-            first = entry.waiters.peek();
-        }
-    }
-
-    private static boolean hasTimedOut(TransactionEntry entry, ClockReading now) {
-        return entry.stored.state() == TransactionState.ONGOING && entry.timesOutAtMs() <= now.nowMs();
     }
 
     private void fence(
