@@ -274,13 +274,17 @@ public final class SimulatedDisk implements Disk {
     @Override
     public void rename(String from, String to) throws IOException {
         operate();
-        if (!parent(from).equals(parent(to))) {
-            throw new IOException("Expected a rename within a directory, but it was from " + from + " to " + to);
-        }
         if (node(from) == null) {
             throw new IOException("No such file: " + from);
         }
-        requireDirectory(parent(from)).rename(name(from), name(to));
+        if (parent(from).equals(parent(to))) {
+            requireDirectory(parent(from)).rename(name(from), name(to));
+        } else {
+            // A move must not leave two names after a crash, so it is durable at once.
+            requireDirectory(parent(to)).put(name(to), node(from));
+            requireDirectory(parent(to)).force();
+            lose(from);
+        }
     }
 
     @Override

@@ -24,13 +24,13 @@ final class LoggedErrors extends AppenderBase<ILoggingEvent> implements AutoClos
     LoggedErrors() {
         boolean isTracing = Boolean.getBoolean("simulation.trace");
         FIRST.remove();
-        // An error of an earlier run must not hide the same one in this run.
-        RepeatLog.flush();
         start();
         logger.addAppender(this);
         logger.setAdditive(isTracing);
         logger.setLevel(isTracing ? Level.INFO : Level.ERROR);
         kafka.setLevel(isTracing ? Level.INFO : Level.OFF);
+        // An error of an earlier run must not hide the same one in this run.
+        RepeatLog.flush();
     }
 
     /** Returns the first error of this thread since the last call, or null. */
