@@ -1,5 +1,7 @@
 package io.splashdam.app.dump;
 
+import java.nio.charset.StandardCharsets;
+import io.splashdam.broker.log.disk.CheckedText;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -14,7 +16,8 @@ final class TextFiles {
         this.dumpReport = dumpReport;
     }
 
-    void checkpoint(List<String> lines) {
+    void checkpoint(List<String> file) {
+        List<String> lines = withoutChecksum(file);
         if (lines.size() < 2
                 || !lines.get(0).strip().equals("0")
                 || !lines.get(1).strip().matches("\\d{1,9}")) {
@@ -46,6 +49,17 @@ final class TextFiles {
             }
             dumpReport.entry(fields);
         }
+    }
+
+    /** Splashdam adds a last line with a checksum. */
+    private List<String> withoutChecksum(List<String> lines) {
+        if (lines.isEmpty() || !lines.get(lines.size() - 1).startsWith(CheckedText.KEY)) {
+            return lines;
+        }
+        if (CheckedText.decode(StandardCharsets.UTF_8.encode(String.join("\n", lines) + '\n')) == null) {
+            dumpReport.problem(0, "the checksum does not match");
+        }
+        return lines.subList(0, lines.size() - 1);
     }
 
     void partitionMetadata(List<String> lines) {
