@@ -1,7 +1,7 @@
 package io.splashdam.app.dump;
 
-import java.nio.charset.StandardCharsets;
 import io.splashdam.broker.log.disk.CheckedText;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.PartitionMetadata;
 import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.partition.Partition;

@@ -1,11 +1,11 @@
 package io.splashdam.broker.log;
 
-import java.util.List;
-import java.io.IOException;
-import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.CheckedText;
+import io.splashdam.broker.log.disk.Disk;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +107,8 @@ public record LeaderEpochs(int[] epochs, long[] startOffsets) {
 
     /** Reads the file. Returns null if it is missing or damaged; the epochs are then rebuilt from the batches. */
     public static @Nullable LeaderEpochs read(Disk disk, String directory) throws IOException {
-        List<String> lines = CheckedText.readDerived(disk, directory + '/' + FILE).lines().toList();
+        List<String> lines =
+                CheckedText.readDerived(disk, directory + '/' + FILE).lines().toList();
         if (lines.isEmpty()) {
             return null;
         }

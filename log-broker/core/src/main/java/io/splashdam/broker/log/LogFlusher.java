@@ -1,15 +1,15 @@
 package io.splashdam.broker.log;
 
-import java.util.Collection;
-import io.splashdam.broker.log.segment.SegmentList;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.disk.DirectoryEntries;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.Segment;
+import io.splashdam.broker.log.segment.SegmentList;
 import io.splashdam.broker.log.segment.Segments;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.Collection;
 
 /** Brings the files of a log to the disk. May be called by any thread. */
 public final class LogFlusher {

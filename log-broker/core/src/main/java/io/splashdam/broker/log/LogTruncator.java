@@ -105,7 +105,9 @@ public final class LogTruncator {
      */
     public LogCheckpoint.Truncation planSetAside() throws IOException {
         Segment[] all = log.segments().all();
-        int first = log.config().compact() ? 0 : LogReader.segmentOf(all, log.damage().offset());
+        int first = log.config().compact()
+                ? 0
+                : LogReader.segmentOf(all, log.damage().offset());
         boolean isAll = first == 0 || all[first].baseOffset() <= log.startOffset();
         LogEnd newEnd = inNewSegment(isAll ? log.startOffset() : all[first].baseOffset());
         Segment[] kept = Arrays.copyOf(all, isAll ? 1 : first + 1);

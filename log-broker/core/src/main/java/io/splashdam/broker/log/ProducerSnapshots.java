@@ -1,12 +1,12 @@
 package io.splashdam.broker.log;
 
-import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.segment.AbortedTransaction;
 import io.splashdam.broker.log.segment.CheckedScanner;
 import io.splashdam.broker.log.segment.LogEnd;
+import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.segment.Segment;
 import io.splashdam.broker.producer.CompletedTransaction;
 import io.splashdam.broker.producer.CorruptSnapshotException;

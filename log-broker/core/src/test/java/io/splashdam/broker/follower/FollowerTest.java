@@ -22,7 +22,8 @@ class FollowerTest {
         for (long baseOffset : baseOffsets) {
             batches.put(BatchBuilder.empty(baseOffset, baseOffset + 10, 0));
         }
-        return follower.decide(new LeaderConnection.Records(batches.flip(), 100, 0), 0) instanceof Follower.Append append
+        return follower.decide(new LeaderConnection.Records(batches.flip(), 100, 0), 0)
+                        instanceof Follower.Append append
                 ? append.records().batches().remaining() / BatchView.HEADER_BYTES
                 : -1;
     }

@@ -3,8 +3,8 @@ package io.splashdam.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.log.disk.Disk;
-import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.disk.MemoryDisk;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

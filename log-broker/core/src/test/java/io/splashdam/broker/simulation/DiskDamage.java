@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects one storage fault into a random file of a data directory. Two faults are left out, because they leave no trace
- * from which a node could learn of them:
+ * Injects one storage fault into a random file of a data directory. Two faults are left out, because they leave no
+ * trace from which a node could learn of them:
  *
  * <ul>
  *   <li>The batches of a log with {@code durability=os} above its checkpoint are not touched. Nothing describes them.
@@ -59,7 +59,9 @@ public final class DiskDamage {
         /** Returns whether it has only hit files that the broker can rebuild. */
         public boolean isOfDerivedFiles() {
             return kind != Kind.MISSING_DIRECTORY
-                    && places.stream().noneMatch(each -> each.type().matches("log|cleaned|segment-swap|journal|checkpoint|properties|metadata"));
+                    && places.stream()
+                            .noneMatch(each -> each.type()
+                                    .matches("log|cleaned|segment-swap|journal|checkpoint|properties|metadata"));
         }
     }
 
@@ -114,15 +116,14 @@ public final class DiskDamage {
         for (int attempt = 0; attempt < 20 && !files.isEmpty(); attempt++) {
             Kind kind = anyOf(kinds);
             String path = anyFile();
-            List<Place> places =
-                    switch (kind) {
-                        case FLIPPED_BIT -> flipBit(path);
-                        case LOST_WRITE -> loseWrite(path, null);
-                        case MISDIRECTED_WRITE -> loseWrite(path, anyFile());
-                        case CUT_FILE -> cut(path);
-                        case MISSING_FILE -> remove(path, path);
-                        case MISSING_DIRECTORY -> removeDirectory(SimulatedDisk.parent(path));
-                    };
+            List<Place> places = switch (kind) {
+                case FLIPPED_BIT -> flipBit(path);
+                case LOST_WRITE -> loseWrite(path, null);
+                case MISDIRECTED_WRITE -> loseWrite(path, anyFile());
+                case CUT_FILE -> cut(path);
+                case MISSING_FILE -> remove(path, path);
+                case MISSING_DIRECTORY -> removeDirectory(SimulatedDisk.parent(path));
+            };
             if (!places.isEmpty()) {
                 return new Fault(kind, places);
             }
@@ -168,7 +169,8 @@ public final class DiskDamage {
         List<Integer> positions = new ArrayList<>(List.of(0));
         BatchView batch = new BatchView().wrap(files.get(path).content(), 0);
         while (batch.isComplete()) {
-            positions.add(batch.wrap(batch.buffer(), batch.position() + batch.sizeBytes()).position());
+            positions.add(batch.wrap(batch.buffer(), batch.position() + batch.sizeBytes())
+                    .position());
         }
         return anyOf(positions);
     }

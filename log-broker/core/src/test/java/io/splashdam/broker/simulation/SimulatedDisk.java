@@ -1,17 +1,17 @@
 package io.splashdam.broker.simulation;
 
-import java.io.UncheckedIOException;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.splashdam.broker.simulation;
 
-import java.util.List;
-import java.util.ArrayList;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**

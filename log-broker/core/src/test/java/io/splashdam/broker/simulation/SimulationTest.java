@@ -2,9 +2,9 @@ package io.splashdam.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
-import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,7 +42,8 @@ class SimulationTest {
             surprises += outcome.surprises();
         }
         System.out.println(seeds + " seeds from " + firstSeed + ", " + crashesInRecovery + " crashes in recovery, "
-                + failedForces + " failed forces, " + cleanings + " cleanings, " + surprises + " unexpected errors, after damage: " + reactions);
+                + failedForces + " failed forces, " + cleanings + " cleanings, " + surprises
+                + " unexpected errors, after damage: " + reactions);
         assertThat(crashesInRecovery).isGreaterThan(seeds / 2);
         assertThat(cleanings).isGreaterThan(seeds);
         assertThat(surprises).isGreaterThan(seeds / 20);

@@ -70,7 +70,8 @@ class FlippedBitsIT extends ClusterFixture {
         flip(segmentOf(1), sound.length / BATCHES * 4 + 6, 0x10);
 
         start(3);
-        Eventually.holds("node 1 notices", () -> assertThat(cluster.node(1).log()).contains("replica.damaged"));
+        Eventually.holds(
+                "node 1 notices", () -> assertThat(cluster.node(1).log()).contains("replica.damaged"));
         cluster.node(1).stop();
         start(1);
 

@@ -2,11 +2,11 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.log.disk.FileDisk;
-import io.splashdam.broker.log.journal.CheckpointFile;
-import io.splashdam.broker.log.journal.CheckpointEntry;
-import io.splashdam.broker.log.segment.Digests;
 import io.splashdam.app.CommandRun;
+import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.log.journal.CheckpointEntry;
+import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.broker.log.segment.Digests;
 import io.splashdam.shell.Json;
 import io.splashdam.tests.cluster.NodeProcess.Roles;
 import java.io.IOException;
@@ -79,7 +79,16 @@ class InspectionIT extends ClusterFixture {
         var disk = new FileDisk(data);
         CheckpointFile file = CheckpointFile.read(disk);
         List<CheckpointEntry> entries = file.entries().stream()
-                .map(old -> new CheckpointEntry(old.topicId(), old.partition(), old.sequence(), old.offset(), old.startOffset(), old.segmentBase(), old.position(), Digests.NONE, old.isOs()))
+                .map(old -> new CheckpointEntry(
+                        old.topicId(),
+                        old.partition(),
+                        old.sequence(),
+                        old.offset(),
+                        old.startOffset(),
+                        old.segmentBase(),
+                        old.position(),
+                        Digests.NONE,
+                        old.isOs()))
                 .toList();
         new CheckpointFile(file.isClean(), file.generation(), file.covered(), entries).write(disk);
     }

@@ -1,16 +1,14 @@
 package io.splashdam.broker.log.directory;
 
-import io.splashdam.broker.log.disk.CheckedText;
-import io.splashdam.broker.log.journal.JournalScan;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionMetadata;
+import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.broker.log.journal.JournalScan;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -19,6 +17,8 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code splashdam.properties}: the cluster and node that own a data directory, and its format. It is written
@@ -51,7 +51,9 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
         ByteBuffer bytes = LogFiles.read(disk, FILE);
         String text = StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
         // The first builds wrote no checksum.
-        boolean isIntact = text.contains(CheckedText.KEY) ? CheckedText.decode(bytes) != null : text.contains("journal.id=") && text.endsWith("\n");
+        boolean isIntact = text.contains(CheckedText.KEY)
+                ? CheckedText.decode(bytes) != null
+                : text.contains("journal.id=") && text.endsWith("\n");
         if (isIntact || !text.isEmpty() && !config.isReplicated()) {
             DirectoryIdentity stored = read(disk, text, config);
             if (!isIntact) {

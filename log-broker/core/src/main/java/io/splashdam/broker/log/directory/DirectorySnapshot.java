@@ -1,6 +1,5 @@
 package io.splashdam.broker.log.directory;
 
-import io.splashdam.broker.log.segment.SegmentList;
 import io.splashdam.broker.backup.BackupFile;
 import io.splashdam.broker.log.LeaderEpochs;
 import io.splashdam.broker.log.PartitionLog;
@@ -14,6 +13,7 @@ import io.splashdam.broker.log.journal.CleanerCheckpoint;
 import io.splashdam.broker.log.journal.Journal;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.Segment;
+import io.splashdam.broker.log.segment.SegmentList;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

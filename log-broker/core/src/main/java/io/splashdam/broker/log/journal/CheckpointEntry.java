@@ -1,9 +1,9 @@
 package io.splashdam.broker.log.journal;
 
-import io.splashdam.broker.log.segment.Digests;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.log.segment.Digests;
 import io.splashdam.broker.log.segment.LogEnd;
 import java.nio.ByteBuffer;
 import java.util.UUID;

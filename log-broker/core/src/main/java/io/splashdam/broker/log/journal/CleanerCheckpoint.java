@@ -1,8 +1,8 @@
 package io.splashdam.broker.log.journal;
 
-import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import java.io.IOException;

@@ -148,8 +148,11 @@ public record JournalEntry(long sequence, long forced, int bytes, List<Part> par
         long forced = content.getLong();
         int count = content.getInt();
         List<Part> parts = decodeParts(content, count);
-        long inlineBytes = parts.stream().filter(Part::isInline).mapToLong(Part::bytes).sum();
-        return content.position() + inlineBytes == bytes ? new JournalEntry(sequence, forced, bytes, parts, content) : null;
+        long inlineBytes =
+                parts.stream().filter(Part::isInline).mapToLong(Part::bytes).sum();
+        return content.position() + inlineBytes == bytes
+                ? new JournalEntry(sequence, forced, bytes, parts, content)
+                : null;
     }
 
     /** Returns whether an entry begins at {@code at}, and the checksum of its header and parts is correct. */

@@ -35,7 +35,12 @@ public final class JournalScan {
 
     /** Holds the fields of what looks like an entry, but is not valid. */
     private record Remnant(
-            JournalEntry.EntryPosition place, boolean hasMagic, long journalId, long generation, long sequence, long forced) {
+            JournalEntry.EntryPosition place,
+            boolean hasMagic,
+            long journalId,
+            long generation,
+            long sequence,
+            long forced) {
         boolean resembles(JournalEntry.Origin origin, long expected) {
             return Stream.of(
                                     hasMagic,
@@ -125,7 +130,8 @@ public final class JournalScan {
                         + JournalFiles.path(each.place().file()) + " is torn or damaged";
             }
         }
-        // A file has its full size before it is used. The next one is still being prepared while this one is almost empty.
+        // A file has its full size before it is used. The next one is still being prepared while this one is almost
+        // empty.
         boolean isFilling = newestEnd > Journal.fileBytes(config) / 2;
         for (int index : List.of(newestFile, (newestFile + (isFilling ? 1 : 0)) % config.journalFiles())) {
             if (disk.size(JournalFiles.path(index)) < Journal.fileBytes(config)) {

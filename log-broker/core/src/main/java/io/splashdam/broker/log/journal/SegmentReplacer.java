@@ -1,9 +1,9 @@
 package io.splashdam.broker.log.journal;
 
-import io.splashdam.broker.log.segment.SegmentList;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.segment.Segment;
+import io.splashdam.broker.log.segment.SegmentList;
 import io.splashdam.broker.log.segment.SegmentSwap;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the leader epochs, transaction indexes and producer snapshots of one log match its recovered segments, and opens
- * the log. Used once, by one thread.
+ * Makes the leader epochs, transaction indexes and producer snapshots of one log match its recovered segments, and
+ * opens the log. Used once, by one thread.
  */
 final class DerivedFiles {
     private static final Logger logger = LoggerFactory.getLogger(DerivedFiles.class);
@@ -30,7 +30,12 @@ final class DerivedFiles {
     private final FoundDamage damage;
     private final EpochRecovery epochRecovery;
 
-    DerivedFiles(LogServices services, StoredSegments stored, CheckpointEntry checkpoint, boolean isClean, FoundDamage damage)
+    DerivedFiles(
+            LogServices services,
+            StoredSegments stored,
+            CheckpointEntry checkpoint,
+            boolean isClean,
+            FoundDamage damage)
             throws IOException {
         this.services = services;
         this.stored = stored;
@@ -54,8 +59,16 @@ final class DerivedFiles {
         long start = Math.max(checkpoint.startOffset(), all[0].baseOffset());
         long abortsKnownTo = restoreAborts(all, end);
         LeaderEpochs epochs = epochRecovery.restore(all, end, isClean, damage);
-        PartitionLog log =
-                new PartitionLog(id, config, services, all, end, start, epochs, abortsKnownTo, stored.listed().values());
+        PartitionLog log = new PartitionLog(
+                id,
+                config,
+                services,
+                all,
+                end,
+                start,
+                epochs,
+                abortsKnownTo,
+                stored.listed().values());
         CorruptLogException found = damage.lowest();
         if (found != null) {
             log.damage().report(found);

@@ -51,7 +51,8 @@ final class EpochRecovery {
             }
             try (CheckedScanner scanner = new CheckedScanner(all[i], end).nearOffset(from)) {
                 while (scanner.next()) {
-                    epochs = epochs.assign(scanner.batch().leaderEpoch(), scanner.batch().baseOffset());
+                    epochs = epochs.assign(
+                            scanner.batch().leaderEpoch(), scanner.batch().baseOffset());
                 }
             } catch (CorruptLogException e) {
                 damage.addFatal(e);

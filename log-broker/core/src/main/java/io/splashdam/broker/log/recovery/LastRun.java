@@ -1,8 +1,8 @@
 package io.splashdam.broker.log.recovery;
 
-import io.splashdam.broker.log.SkipRequest;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionMetadata;
+import io.splashdam.broker.log.SkipRequest;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
@@ -19,8 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the checkpoint and the journal that the previous process has left. It changes no log, so a node of a cluster can
- * ask for its {@link #doubt} before it registers.
+ * Holds the checkpoint and the journal that the previous process has left. It changes no log, so a node of a cluster
+ * can ask for its {@link #doubt} before it registers.
  */
 public final class LastRun {
     final CheckpointFile checkpoint;
@@ -110,7 +110,8 @@ public final class LastRun {
     private String directoryOf(JournalEntry.Part part) throws IOException {
         for (String name : disk.list(LogFiles.LOGS)) {
             String directory = LogFiles.LOGS + '/' + name;
-            if (name.endsWith("-" + part.partition()) && part.topicId().equals(PartitionMetadata.read(disk, directory))) {
+            if (name.endsWith("-" + part.partition())
+                    && part.topicId().equals(PartitionMetadata.read(disk, directory))) {
                 return directory;
             }
         }

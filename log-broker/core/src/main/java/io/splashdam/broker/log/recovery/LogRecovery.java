@@ -260,7 +260,9 @@ final class LogRecovery {
         }
     }
 
-    /** Continues the log after batches that were durable, but are lost. The digest lacks them, so reading them fails. */
+    /**
+     * Continues the log after batches that were durable, but are lost. The digest lacks them, so reading them fails.
+     */
     void skip(JournalEntry.Part part, CorruptLogException loss) throws IOException {
         damage.addFatal(loss);
         jumpTo(part);
@@ -382,8 +384,8 @@ final class LogRecovery {
      * A follower copies the gaps of a compacted log, and batches that were bound to a journal entry of another node. A node
      * of a cluster never binds batches to its own entries.
      *
-     * <p>With {@code durability=fsync} it keeps batches because their entry may be damaged, but only if the fields outside
-     * their checksums are the expected ones.
+     * <p>With {@code durability=fsync} it keeps batches because their entry may be damaged, but only if the fields
+     * outside their checksums are the expected ones.
      */
     private boolean continuesLog(BatchView batch) {
         if (!isOs()) {

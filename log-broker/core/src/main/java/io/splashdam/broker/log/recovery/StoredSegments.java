@@ -74,7 +74,9 @@ final class StoredSegments {
         return new CheckpointEntry(key.topicId(), key.partition(), 0, last, first, last, 0, Digests.NONE, true);
     }
 
-    /** Returns the segments by their base offsets. Those that the checkpoint covers are described as they were written. */
+    /**
+     * Returns the segments by their base offsets. Those that the checkpoint covers are described as they were written.
+     */
     NavigableMap<Long, SegmentList.Entry> describe(CheckpointEntry checkpoint) throws IOException {
         NavigableMap<Long, SegmentList.Entry> all = new TreeMap<>();
         fileSizes.forEach((base, size) -> all.put(base, new SegmentList.Entry(base, size, Digests.NONE, Digests.NONE)));
@@ -89,7 +91,8 @@ final class StoredSegments {
                 damage.addFatal(new CorruptLogException(
                         directory, 0, "expected the segment with offset " + start + ", but it is missing"));
             }
-            for (SegmentList.Entry each : List.copyOf(all.subMap(first == null ? 0 : first, active).values())) {
+            for (SegmentList.Entry each :
+                    List.copyOf(all.subMap(first == null ? 0 : first, active).values())) {
                 all.put(each.baseOffset(), complete(each));
             }
             if (first == null) {

@@ -5,9 +5,9 @@ import io.splashdam.broker.record.BatchView;
 import java.io.IOException;
 
 /**
- * Reads the batches of a segment one after the other, and returns only what was written. The batches between two entries
- * of the offset index are a block. Before the first of them is returned, their headers are compared with the digest at
- * the end of the block.
+ * Reads the batches of a segment one after the other, and returns only what was written. The batches between two
+ * entries of the offset index are a block. Before the first of them is returned, their headers are compared with the
+ * digest at the end of the block.
  *
  * <p>Keeps the file open until it is closed. Used by one thread at a time.
  */
@@ -128,7 +128,10 @@ public final class CheckedScanner implements AutoCloseable {
         BatchView whole = scanner.whole();
         if (!whole.isValid() || Digests.add(digest, whole) != nextDigest) {
             throw new CorruptLogException(
-                    segment.toString(), position(), batch().baseOffset(), "the checksum of the " + batch() + " is wrong");
+                    segment.toString(),
+                    position(),
+                    batch().baseOffset(),
+                    "the checksum of the " + batch() + " is wrong");
         }
         return whole;
     }

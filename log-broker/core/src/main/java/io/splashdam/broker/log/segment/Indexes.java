@@ -1,6 +1,7 @@
 package io.splashdam.broker.log.segment;
 
 import io.splashdam.broker.record.BatchView;
+
 /** Holds the indexes of a segment in memory. They are sparse, but the greatest timestamp is exact. */
 final class Indexes {
     final OffsetIndex offsets = new OffsetIndex();
@@ -8,7 +9,9 @@ final class Indexes {
     volatile long maxTimestampMs = Segment.NO_TIMESTAMP;
     volatile long maxTimestampOffset = -1;
 
-    /** Whether the headers after the last entry do not match the digest, so that the greatest timestamp is not known. */
+    /**
+     * Whether the headers after the last entry do not match the digest, so that the greatest timestamp is not known.
+     */
     boolean isTailDamaged;
 
     /** Adds entries for the batch at a position. Must be called before {@link #addTimestamp}. */

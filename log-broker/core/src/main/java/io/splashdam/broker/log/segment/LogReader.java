@@ -47,7 +47,8 @@ public final class LogReader {
         }
         try (CheckedScanner scanner = new CheckedScanner(last, end)) {
             // The batch contains the offset, or compaction has left a gap before it.
-            long before = seek(scanner, offset) ? Math.min(offset, scanner.batch().baseOffset()) : offset;
+            long before =
+                    seek(scanner, offset) ? Math.min(offset, scanner.batch().baseOffset()) : offset;
             return new LogEnd(before, last, scanner.position(), scanner.digest());
         }
     }
@@ -115,8 +116,7 @@ public final class LogReader {
     }
 
     /** Returns the end of the last batch that ends at or before both an offset and a position. */
-    private static LogEnd endWithin(CheckedScanner scanner, LogEnd end, long offset, int position)
-            throws IOException {
+    private static LogEnd endWithin(CheckedScanner scanner, LogEnd end, long offset, int position) throws IOException {
         scanner.nearPosition(Math.min(position, scanner.nearOffset(offset).nextPosition()));
         long endOffset = Math.min(offset, end.offset());
         while (scanner.next()) {

@@ -1,7 +1,5 @@
 package io.splashdam.broker.log.segment;
 
-import java.util.Objects;
-import java.util.function.Consumer;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.DiskFile;
 import io.splashdam.broker.log.disk.PooledFile;
@@ -9,11 +7,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Represents consecutive whole batches of one segment. Keeps the segment file open until it is released, which must be
- * done exactly once. Batches are verified when they are copied; call {@link #verify} before they are sent from the file.
+ * done exactly once. Batches are verified when they are copied; call {@link #verify} before they are sent from the
+ * file.
  */
 public final class LogSlice {
     private static final Segment[] NONE = {};

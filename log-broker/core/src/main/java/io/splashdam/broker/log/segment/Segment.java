@@ -409,7 +409,10 @@ public final class Segment {
         indexFiles.delete();
     }
 
-    /** Renames the segment to one of the {@link AsideFiles}, and deletes its indexes. The caller must force the directory. */
+    /**
+     * Renames the segment to one of the {@link AsideFiles}, and deletes its indexes. The caller must force the
+     * directory.
+     */
     public void setAside() throws IOException {
         synchronized (this) {
             isReplaced = true;

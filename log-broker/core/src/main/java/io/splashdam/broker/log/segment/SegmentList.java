@@ -12,8 +12,8 @@ import java.util.TreeMap;
 
 /**
  * Keeps the file {@code segment-list}, with which recovery notices that a segment or a transaction index is missing or
- * has changed. It has a line for each {@link Entry}, and is written before a checkpoint. The checkpoint itself describes
- * the active segment, so a log with one segment and no aborted transaction needs no file.
+ * has changed. It has a line for each {@link Entry}, and is written before a checkpoint. The checkpoint itself
+ * describes the active segment, so a log with one segment and no aborted transaction needs no file.
  *
  * <p>Guarded by the lock of the checkpointer.
  */
@@ -32,7 +32,10 @@ public final class SegmentList {
         /** Describes a segment that does not change any more. */
         public static Entry of(Segment rolled) {
             return new Entry(
-                    rolled.baseOffset(), rolled.sizeBytes(), rolled.digest(), rolled.transactions().digest());
+                    rolled.baseOffset(),
+                    rolled.sizeBytes(),
+                    rolled.digest(),
+                    rolled.transactions().digest());
         }
 
         String encode() {
@@ -74,7 +77,11 @@ public final class SegmentList {
         }
         Segment active = all[all.length - 1];
         if (active.transactions().digest() != Digests.NONE) {
-            entries.add(new Entry(active.baseOffset(), Entry.ACTIVE, Digests.NONE, active.transactions().digest()));
+            entries.add(new Entry(
+                    active.baseOffset(),
+                    Entry.ACTIVE,
+                    Digests.NONE,
+                    active.transactions().digest()));
         }
         if (!entries.equals(written)) {
             // If the write fails, the content of the file is not known.

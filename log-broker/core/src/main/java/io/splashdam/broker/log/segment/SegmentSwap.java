@@ -1,6 +1,5 @@
 package io.splashdam.broker.log.segment;
 
-import java.util.Map;
 import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
@@ -8,6 +7,7 @@ import io.splashdam.broker.log.disk.LogFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Replaces segments by a cleaned one. After a crash at any step, either all old segments are in place or the new one.
@@ -28,7 +28,6 @@ import java.util.List;
  */
 public record SegmentSwap(String directory, List<Long> baseOffsets, SegmentList.Entry cleaned) {
     public static final String FILE = "segment-swap";
-
 
     private String path(long baseOffset) {
         return directory + '/' + LogFiles.name(baseOffset);
@@ -118,7 +117,9 @@ public record SegmentSwap(String directory, List<Long> baseOffsets, SegmentList.
         long found = disk.size(isRenamed ? target() : target() + LogFiles.CLEANED);
         if (found != cleaned.sizeBytes()) {
             throw new CorruptLogException(
-                    target(), found, "expected a compacted segment of " + cleaned.sizeBytes() + " bytes, as " + FILE + " says");
+                    target(),
+                    found,
+                    "expected a compacted segment of " + cleaned.sizeBytes() + " bytes, as " + FILE + " says");
         }
         for (long baseOffset : baseOffsets) {
             if (baseOffset != baseOffsets.get(0)) {

@@ -31,13 +31,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Damages each byte of each file of a stopped node. Readers must get the same as before, or an error. */
 @ExtendWith(QuietLogging.class)
 class EveryByteTest {
-    private static final LogConfig CONFIG = LogFixture.FSYNC.withSegmentBytes(330).withIndexIntervalBytes(100);
+    private static final LogConfig CONFIG =
+            LogFixture.FSYNC.withSegmentBytes(330).withIndexIntervalBytes(100);
     private static final LogDirectoryConfig CLUSTER = LogFixture.SMALL.inCluster("cluster");
     private static final int BATCHES = 12;
 
     private final Map<String, byte[]> files = new TreeMap<>();
 
-    /** Writes aborted transactions with gaps between their offsets, as after compaction, and timestamps out of order. */
+    /**
+     * Writes aborted transactions with gaps between their offsets, as after compaction, and timestamps out of order.
+     */
     private List<Object> fill(LogDirectoryConfig config) throws IOException {
         Disk disk = new MemoryDisk();
         LogFixture node = new LogFixture(disk, CONFIG, config);
@@ -54,7 +57,9 @@ class EveryByteTest {
         for (String directory : List.of("", "logs/t-0/")) {
             for (String name : disk.list(directory.replaceAll("/$", ""))) {
                 if (disk.size(directory + name) > 0) {
-                    files.put(directory + name, LogFiles.read(disk, directory + name).array());
+                    files.put(
+                            directory + name,
+                            LogFiles.read(disk, directory + name).array());
                 }
             }
         }
@@ -62,14 +67,16 @@ class EveryByteTest {
     }
 
     private static ByteBuffer data(int sequence, long timestampMs) {
-        BatchBuilder builder = new BatchBuilder().producer(7, (short) 0, sequence).transactional(true);
+        BatchBuilder builder =
+                new BatchBuilder().producer(7, (short) 0, sequence).transactional(true);
         builder.begin(ByteBuffer.allocate(128));
         builder.append(timestampMs, new byte[1], new byte[1]);
         return builder.build();
     }
 
     private static List<Object> answersOf(PartitionLog log) throws IOException {
-        List<Object> answers = new ArrayList<>(List.of(log.startOffset(), log.endOffset(), log.appender().producers()));
+        List<Object> answers = new ArrayList<>(
+                List.of(log.startOffset(), log.endOffset(), log.appender().producers()));
         for (int i = 0; i < BATCHES; i++) {
             LogSlice slice = log.read(Math.min(i * 5L, log.endOffset()), 150, Long.MAX_VALUE, true);
             answers.add(slice.read());
@@ -99,7 +106,9 @@ class EveryByteTest {
             log = new LogFixture(disk, CONFIG, config).log;
             return log.damage().isSound() ? answersOf(log) : null;
         } catch (CorruptLogException | DirectoryUnusableException e) {
-            assertThat(log == null ? !config.isReplicated() : log.damage().isDamaged()).as(e.getMessage()).isTrue();
+            assertThat(log == null ? !config.isReplicated() : log.damage().isDamaged())
+                    .as(e.getMessage())
+                    .isTrue();
             return null;
         }
     }

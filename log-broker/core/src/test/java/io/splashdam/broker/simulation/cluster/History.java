@@ -93,7 +93,10 @@ final class History {
         partitions.values().forEach(each -> each.onFailure(broker, failure));
     }
 
-    /** Notes that a broker need not recover its flushed records, because of a storage fault. It must still know of the loss. */
+    /**
+     * Notes that a broker need not recover its flushed records, because of a storage fault. It must still know of the
+     * loss.
+     */
     void onDamage(int broker) {
         partitions.values().forEach(each -> each.durableEnds.remove(broker));
     }

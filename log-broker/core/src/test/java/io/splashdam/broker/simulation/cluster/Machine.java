@@ -1,10 +1,10 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.simulation.SimulatedCrash;
 import io.splashdam.broker.simulation.SimulatedDisk;
@@ -85,7 +85,8 @@ final class Machine {
 
     /** A real node keeps the directory open from here on. It has the same content when the broker opens it again. */
     private boolean isJournalInDoubt() throws IOException {
-        LogDirectory directory = LogDirectory.open(disk, SimulatedBroker.directoryConfig(id, time), wallClock(), time.random());
+        LogDirectory directory =
+                LogDirectory.open(disk, SimulatedBroker.directoryConfig(id, time), wallClock(), time.random());
         return directory.lastRun().doubt() != null;
     }
 
@@ -206,7 +207,9 @@ final class Machine {
         }
     }
 
-    /** Lets the disk hang. The broker steps aside when its supervisor would notice that, and gets no metadata meanwhile. */
+    /**
+     * Lets the disk hang. The broker steps aside when its supervisor would notice that, and gets no metadata meanwhile.
+     */
     void hangDisk(int durationMs) {
         SimulatedBroker hindered = broker;
         if (hindered == null || process.isDiskHanging()) {

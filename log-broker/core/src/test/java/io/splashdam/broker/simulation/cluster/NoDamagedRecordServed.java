@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 
-/** Fetches from a replica whose disk is damaged. Checks that it gets the committed batches, or an error that is noticed. */
+/**
+ * Fetches from a replica whose disk is damaged. Checks that it gets the committed batches, or an error that is noticed.
+ */
 final class NoDamagedRecordServed {
     private NoDamagedRecordServed() {}
 
@@ -23,10 +25,14 @@ final class NoDamagedRecordServed {
             ByteBuffer bytes = Batches.take(replica.log().read(offset, maxBytes, end, true));
             boolean isCompacted = replica.log().config().compact();
             for (BatchView batch : Batches.split(bytes)) {
-                Map.Entry<Long, BatchView> original = partition.committed.batches().floorEntry(isCompacted ? batch.baseOffset() : offset);
-                if (original == null || !batch.isValid() || !EqualPrefixes.isCopy(batch, original.getValue(), isCompacted)) {
-                    throw new AssertionError("NoDamagedRecordServed: " + replica + " returns " + batch + " of leader epoch "
-                            + batch.leaderEpoch() + " for offset " + offset + ", but committed was " + original);
+                Map.Entry<Long, BatchView> original =
+                        partition.committed.batches().floorEntry(isCompacted ? batch.baseOffset() : offset);
+                if (original == null
+                        || !batch.isValid()
+                        || !EqualPrefixes.isCopy(batch, original.getValue(), isCompacted)) {
+                    throw new AssertionError("NoDamagedRecordServed: " + replica + " returns " + batch
+                            + " of leader epoch " + batch.leaderEpoch() + " for offset " + offset
+                            + ", but committed was " + original);
                 }
                 offset = batch.nextOffset();
             }

@@ -99,7 +99,9 @@ final class StorageFaults {
             for (Partition each : broker.partitions.all()) {
                 scrub(each);
             }
-            if (victim == machine && broker.process != damagedProcess && unsound().isEmpty()) {
+            if (victim == machine
+                    && broker.process != damagedProcess
+                    && unsound().isEmpty()) {
                 time.count("healed", machine.id);
                 machine.setDamaged(false);
                 victim = null;

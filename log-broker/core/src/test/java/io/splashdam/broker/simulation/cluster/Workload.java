@@ -167,7 +167,9 @@ final class Workload {
         }
     }
 
-    /** Kafka's controller leaves a partition offline if its only eligible leaders have been moved away or lack records. */
+    /**
+     * Kafka's controller leaves a partition offline if its only eligible leaders have been moved away or lack records.
+     */
     private void electUncleanLeaders() {
         for (PartitionHistory each : cluster.history.existing()) {
             PartitionImage state = each.state();
