@@ -60,7 +60,7 @@ public final class QuorumRebuild {
         files = directory.metadata();
     }
 
-    /** Implements {@link ControlPlaneFactory#rebuildQuorum}. */
+    /** Implements {@link io.splashdam.broker.ControlPlaneFactory#rebuildQuorum}. */
     public static RebuildReport run(Disk disk, boolean execute) throws IOException {
         try (var directory = QuorumDirectory.ofStoppedNode(disk)) {
             return new QuorumRebuild(disk, directory).run(execute);
