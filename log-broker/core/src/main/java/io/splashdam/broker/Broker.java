@@ -436,7 +436,9 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    /** Returns whether {@link #close} has given up because of a stuck thread. The data directory is still locked then. */
+    /**
+     * Returns whether {@link #close} has given up because of a stuck thread. The data directory is still locked then.
+     */
     public boolean isAbandoned() {
         return isAbandoned;
     }

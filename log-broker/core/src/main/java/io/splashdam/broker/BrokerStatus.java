@@ -78,8 +78,8 @@ public final class BrokerStatus {
     }
 
     /**
-     * Returns the problems that currently limit the broker. The list is empty during the shutdown. Checks whether the data
-     * directory is writable, which accesses the disk.
+     * Returns the problems that currently limit the broker. The list is empty during the shutdown. Checks whether the
+     * data directory is writable, which accesses the disk.
      */
     public List<Problem> problems() {
         if (phase == Phase.STOPPING) {

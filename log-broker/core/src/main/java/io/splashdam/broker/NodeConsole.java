@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the console of a node without a running broker: while it waits for its cluster, or if it is only a controller. With
- * ACLs, only super users may read its metrics. Thread-safe.
+ * Serves the console of a node without a running broker: while it waits for its cluster, or if it is only a controller.
+ * With ACLs, only super users may read its metrics. Thread-safe.
  */
 public final class NodeConsole implements AutoCloseable {
     private final BrokerStatus status;

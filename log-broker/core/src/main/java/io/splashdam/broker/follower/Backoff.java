@@ -26,7 +26,9 @@ final class Backoff {
         return onWaiting(nowMs, nowMs);
     }
 
-    /** Notes that a response is missing since {@code expectedMs}. Returns whether that should be logged, like a failure. */
+    /**
+     * Notes that a response is missing since {@code expectedMs}. Returns whether that should be logged, like a failure.
+     */
     boolean onWaiting(long expectedMs, long nowMs) {
         boolean isDue = !isReported && nowMs - (failures == 0 ? expectedMs : firstFailureMs) >= REPORT_AFTER_MS;
         isReported |= isDue;

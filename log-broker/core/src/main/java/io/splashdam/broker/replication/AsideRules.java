@@ -64,7 +64,10 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
                 || (hasRecords && (isLastLeader || isAside()));
     }
 
-    /** Returns whether the controller could elect another replica. If the leader is in sync alone, that is an eligible one. */
+    /**
+     * Returns whether the controller could elect another replica. If the leader is in sync alone, that is an eligible
+     * one.
+     */
     public boolean hasSuccessor() {
         List<Integer> candidates = state.isr().size() > 1 ? state.isr() : state.eligibleLeaders();
         return candidates.stream()

@@ -3,13 +3,16 @@ package io.splashdam.broker.replication;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides whether other brokers can reach this one. Any fetch of any broker proves that. Splashdam's brokers also send empty
- * fetches regularly, so a follower that is slow or hangs does not make its leader appear unreachable.
+ * Decides whether other brokers can reach this one. Any fetch of any broker proves that. Splashdam's brokers also send
+ * empty fetches regularly, so a follower that is slow or hangs does not make its leader appear unreachable.
  *
  * <p>{@link #onFetch} and {@link #isUnreachable} may be called by any thread, the others by one thread.
  */
 public final class Reachability {
-    /** Brokers of Apache Kafka only fetch from leaders. Nothing but a new attempt shows whether they reach this one again. */
+    /**
+     * Brokers of Apache Kafka only fetch from leaders. Nothing but a new attempt shows whether they reach this one
+     * again.
+     */
     private static final int TIMEOUTS_UNTIL_FIRST_ATTEMPT = 30;
 
     private final long timeoutMs;
@@ -68,8 +71,8 @@ public final class Reachability {
     }
 
     /**
-     * Returns whether lagging followers may be removed from the in-sync replicas. If none has been heard for a while, they are
-     * kept until one of them has had the time to take over.
+     * Returns whether lagging followers may be removed from the in-sync replicas. If none has been heard for a while,
+     * they are kept until one of them has had the time to take over.
      */
     public boolean mayRemoveFollowers(long maxLagMs) {
         return silentMs <= maxLagMs / 2 || silentMs > 2 * timeoutMs;

@@ -17,8 +17,9 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Replaces a logger wherever an error can repeat. It logs each line and each stack once, and then the number of repetitions
- * once a minute. Formats and arguments are those of SLF4J. Thread-safe, and shared by all brokers of a JVM like a logger.
+ * Replaces a logger wherever an error can repeat. It logs each line and each stack once, and then the number of
+ * repetitions once a minute. Formats and arguments are those of SLF4J. Thread-safe, and shared by all brokers of a JVM
+ * like a logger.
  */
 public final class RepeatLog {
     private static final Executor AFTER_PERIOD = CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES);

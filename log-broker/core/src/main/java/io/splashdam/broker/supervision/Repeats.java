@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which lines are logged, and counts the others. Lines are the same if they differ only in numbers, such as offsets,
- * ports and times. A line is forgotten after a period without a repetition. Pure, and not thread-safe.
+ * Decides which lines are logged, and counts the others. Lines are the same if they differ only in numbers, such as
+ * offsets, ports and times. A line is forgotten after a period without a repetition. Pure, and not thread-safe.
  */
 final class Repeats {
     /** Further lines share one count, because clients choose a part of their text. */

@@ -4,8 +4,9 @@ package io.splashdam.broker.supervision;
  * Decides from regular samples whether one thread is stuck. That is so if it stays in one step of its work, and either
  * has not run for the timeout, or has used that much CPU time.
  *
- * <p>Elapsed time alone proves nothing. A thread that is slow because of overload keeps running, and gets little CPU time.
- * A pause of the whole process counts as one interval, because no samples are taken meanwhile. Pure, and not thread-safe.
+ * <p>Elapsed time alone proves nothing. A thread that is slow because of overload keeps running, and gets little CPU
+ * time. A pause of the whole process counts as one interval, because no samples are taken meanwhile. Pure, and not
+ * thread-safe.
  */
 public final class Stall {
     private static final long NS_PER_MS = 1_000_000;

@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks one after the other on a daemon thread, which starts with the first task. The exception of a task is logged. The
- * thread counts as dead after an {@link Error}, or if a periodic task has ended, because work may be lost for good.
+ * Runs tasks one after the other on a daemon thread, which starts with the first task. The exception of a task is
+ * logged. The thread counts as dead after an {@link Error}, or if a periodic task has ended, because work may be lost
+ * for good.
  */
 public final class SupervisedExecutor extends ScheduledThreadPoolExecutor implements Supervised {
     private static final RepeatLog log = RepeatLog.of(SupervisedExecutor.class);
@@ -65,7 +66,9 @@ public final class SupervisedExecutor extends ScheduledThreadPoolExecutor implem
         return List.of(progress);
     }
 
-    /** Waits for the tasks that are due. They are not interrupted, because an interrupt closes the files that they use. */
+    /**
+     * Waits for the tasks that are due. They are not interrupted, because an interrupt closes the files that they use.
+     */
     public void stop() {
         shutdown();
         try {

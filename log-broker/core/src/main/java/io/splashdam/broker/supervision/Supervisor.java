@@ -12,8 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Watches the essential threads of one node, on a thread of its own (ADR 80). It never interrupts a thread and never ends
- * the process. Thread-safe.
+ * Watches the essential threads of one node, on a thread of its own (ADR 80). It never interrupts a thread and never
+ * ends the process. Thread-safe.
  */
 public final class Supervisor implements AutoCloseable {
     private static final RepeatLog log = RepeatLog.of(Supervisor.class);
@@ -150,8 +150,8 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /**
-     * Closes a component on another thread, which is supervised too, and logs its exception. Waits as long as it takes, unless
-     * a thread is dead or stuck.
+     * Closes a component on another thread, which is supervised too, and logs its exception. Waits as long as it takes,
+     * unless a thread is dead or stuck.
      *
      * @return false if the component was abandoned. It continues to close if the stuck thread resumes
      */

@@ -6,8 +6,8 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.Exit;
 
 /**
- * Supervises a thread that one of Kafka's classes creates and hides. That class gets this object as its clock, which its thread
- * reads at each step. Thread-safe.
+ * Supervises a thread that one of Kafka's classes creates and hides. That class gets this object as its clock, which
+ * its thread reads at each step. Thread-safe.
  */
 public final class KafkaThread implements Time {
     static {

@@ -6,9 +6,9 @@ import io.splashdam.broker.supervision.Supervisor;
 import org.apache.kafka.raft.LeaderAndEpoch;
 
 /**
- * Lets another voter become the active controller when a thread of this node is dead or stuck. If it is a thread of the broker,
- * this happens once: the controller still works, and the other nodes may have the same fault. If the Raft client itself is
- * stuck, the other voters elect a leader anyway. Owned by the supervisor's thread.
+ * Lets another voter become the active controller when a thread of this node is dead or stuck. If it is a thread of the
+ * broker, this happens once: the controller still works, and the other nodes may have the same fault. If the Raft
+ * client itself is stuck, the other voters elect a leader anyway. Owned by the supervisor's thread.
  */
 public final class Resignation implements Supervisor.Listener {
     private static final long INTERVAL_MS = 5_000;
