@@ -57,7 +57,8 @@ class RepairIT {
     void scrubberFindsDamageAndOnlyExecuteSkipsIt() throws IOException {
         try (Splashdam splashdam = open()) {
             write(splashdam);
-            LogDamage damage = splashdam.broker().partitions().all().get(0).log().damage();
+            LogDamage damage =
+                    splashdam.broker().partitions().all().get(0).log().damage();
             try (var file = new RandomAccessFile(segment().toFile(), "rw")) {
                 file.seek(Files.readString(segment(), ISO_8859_1).indexOf("second"));
                 file.write('S');

@@ -1,20 +1,20 @@
 package io.splashdam.app.repair;
 
 import io.splashdam.app.layout.ClusterReader;
+import io.splashdam.app.layout.PartitionState;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Json;
 import io.splashdam.shell.KafkaFailures;
+import io.splashdam.shell.Table;
+import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TopicOffsets;
+import io.splashdam.shell.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import io.splashdam.shell.Terminal;
-import io.splashdam.shell.Table;
-import io.splashdam.shell.Json;
-import io.splashdam.shell.Words;
-import io.splashdam.app.layout.PartitionState;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
@@ -32,7 +32,8 @@ record CopyAgain(Terminal terminal, boolean isJson, boolean execute, Admin admin
         if (execute) {
             Map<TopicPartitionReplica, String> moves = new HashMap<>();
             plan.forEach(each -> moves.put(new TopicPartitionReplica(each.topic(), each.partition(), broker), PATH));
-            KafkaFailures.await(admin.alterReplicaLogDirs(moves).all(), "dropping replicas of broker " + broker, bootstrap);
+            KafkaFailures.await(
+                    admin.alterReplicaLogDirs(moves).all(), "dropping replicas of broker " + broker, bootstrap);
         }
         if (isJson) {
             terminal.out().println(Json.line(Map.of("executed", execute, "replicas", plan)));
@@ -42,9 +43,11 @@ record CopyAgain(Terminal terminal, boolean isJson, boolean execute, Admin admin
         plan.forEach(each -> table.row(each.topic(), each.partition(), broker, Words.ids(each.sources())));
         table.print(terminal.out());
         terminal.err()
-                .println(execute
-                        ? "broker " + broker + " copies the replicas again; `splashdam cluster` shows when they are in sync"
-                        : "nothing was changed; add --execute to copy the replicas again");
+                .println(
+                        execute
+                                ? "broker " + broker
+                                        + " copies the replicas again; `splashdam cluster` shows when they are in sync"
+                                : "nothing was changed; add --execute to copy the replicas again");
     }
 
     private List<Copy> plan(int broker, List<String> topics) {
@@ -55,7 +58,8 @@ record CopyAgain(Terminal terminal, boolean isJson, boolean execute, Admin admin
         for (TopicPartition id : wanted) {
             PartitionState state = states.get(id);
             if (state != null && state.replicas().contains(broker)) {
-                List<Integer> sources = state.isr().stream().filter(each -> each != broker).toList();
+                List<Integer> sources =
+                        state.isr().stream().filter(each -> each != broker).toList();
                 if (sources.isEmpty()) {
                     throw new CommandFailure(
                             ExitCode.CONFLICT,

@@ -4,15 +4,15 @@ import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeoutOption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import org.apache.kafka.clients.admin.Admin;
-import io.splashdam.shell.Terminal;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +81,9 @@ public final class RepairCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (target.data != null) {
-            return new SkipDamage(terminal, output.isJson(), execute).run(target.data, topics).number();
+            return new SkipDamage(terminal, output.isJson(), execute)
+                    .run(target.data, topics)
+                    .number();
         }
         if (topics.isEmpty()) {
             throw CommandFailure.usage("no topic was specified", "add --topic NAME[:N,N]");

@@ -8,15 +8,15 @@ import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.repair.DamageSurvey;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Json;
+import io.splashdam.shell.Table;
+import io.splashdam.shell.Terminal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import io.splashdam.shell.Terminal;
-import io.splashdam.shell.Table;
-import io.splashdam.shell.Json;
 
 /** Shows the damage in a data directory, and permits the next start to skip it. */
 record SkipDamage(Terminal terminal, boolean isJson, boolean execute) {
@@ -24,14 +24,16 @@ record SkipDamage(Terminal terminal, boolean isJson, boolean execute) {
         if (!Files.isDirectory(data.resolve(LogFiles.LOGS))) {
             throw CommandFailure.notFound("--data " + data + " is not a data directory", "check the path");
         }
-        try (FileDisk disk = new FileDisk(data); Closeable lock = lock(disk)) {
+        try (FileDisk disk = new FileDisk(data);
+                Closeable lock = lock(disk)) {
             List<String> names = disk.list(LogFiles.LOGS);
             for (String topic : topics) {
                 if (names.stream().noneMatch(name -> isSelected(topic, name))) {
                     throw CommandFailure.notFound(data + " has no log of " + topic, "omit --topic to check all logs");
                 }
             }
-            var survey = new DamageSurvey(disk, name -> topics.isEmpty() || topics.stream().anyMatch(each -> isSelected(each, name)));
+            var survey = new DamageSurvey(
+                    disk, name -> topics.isEmpty() || topics.stream().anyMatch(each -> isSelected(each, name)));
             boolean isDamaged = !survey.losses().isEmpty() || !survey.problems().isEmpty();
             if (execute && isDamaged) {
                 survey.toRequest().write(disk);
@@ -59,7 +61,14 @@ record SkipDamage(Terminal terminal, boolean isJson, boolean execute) {
 
     private void print(DamageSurvey survey, boolean isDamaged) {
         if (isJson) {
-            terminal.out().println(Json.line(Map.of("executed", execute && isDamaged, "problems", survey.problems(), "losses", survey.losses())));
+            terminal.out()
+                    .println(Json.line(Map.of(
+                            "executed",
+                            execute && isDamaged,
+                            "problems",
+                            survey.problems(),
+                            "losses",
+                            survey.losses())));
             return;
         }
         survey.problems().forEach(terminal.out()::println);
@@ -74,7 +83,9 @@ record SkipDamage(Terminal terminal, boolean isJson, boolean execute) {
         if (!isDamaged) {
             terminal.out().println("no damage was found");
         } else if (execute) {
-            terminal.err().println("the next start skips the damage; delete the file " + SkipRequest.FILE + " to cancel that");
+            terminal.err()
+                    .println(
+                            "the next start skips the damage; delete the file " + SkipRequest.FILE + " to cancel that");
         } else {
             terminal.err().println("nothing was changed; add --execute to give up these records");
         }

@@ -1,22 +1,22 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.log.PartitionLog;
-import java.util.HashMap;
-import java.util.Map;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
-import io.splashdam.broker.log.TopicIdPartition;
-import java.util.Objects;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.follower.LogAdjustment;
 import io.splashdam.broker.log.LogDamage;
+import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.segment.AsideFiles;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.partition.Partition;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +50,9 @@ final class Repairs {
     /** Advances the repair of each replica, and returns the logs that must be cut now. */
     List<LogAdjustment> advance(List<Partition> replicas, long nowMs) {
         List<LogAdjustment> cuts = new ArrayList<>();
-        blockedSinceMs.keySet().removeIf(each -> each.isDeleted() || each.damage().isSound());
+        blockedSinceMs
+                .keySet()
+                .removeIf(each -> each.isDeleted() || each.damage().isSound());
         for (Partition each : replicas) {
             if (!each.log().damage().isSound() && !each.log().isFailed() && !directory.isFailed()) {
                 try {
@@ -75,8 +77,10 @@ final class Repairs {
                     .with("partition", replica)
                     .with("offline", !replica.isLeader())
                     .with("reason", replica.log().damage().reason())
-                    .with("remedy", "no other replica is known to have all records; start all brokers, or accept a"
-                            + " loss with splashdam elect-leaders --election-type unclean or splashdam repair --data")
+                    .with(
+                            "remedy",
+                            "no other replica is known to have all records; start all brokers, or accept a"
+                                    + " loss with splashdam elect-leaders --election-type unclean or splashdam repair --data")
                     .toString());
         }
     }

@@ -95,7 +95,8 @@ final class StepAside {
     private Condition byCauses(Partition replica) {
         Condition worst = Condition.SOUND;
         for (Cause each : causes) {
-            if (each.condition.compareTo(worst) > 0 && each.replicas.test(replica.log().id())) {
+            if (each.condition.compareTo(worst) > 0
+                    && each.replicas.test(replica.log().id())) {
                 worst = each.condition;
             }
         }

@@ -1,8 +1,6 @@
 package io.splashdam.kraft.lifecycle;
 
 import io.splashdam.broker.log.TopicIdPartition;
-import org.apache.kafka.common.DirectoryId;
-import java.util.UUID;
 import io.splashdam.kraft.raft.LatestImage;
 import io.splashdam.kraft.rpc.ControllerChannel;
 import java.util.Arrays;
@@ -10,10 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AssignReplicasToDirsRequestData;
 import org.apache.kafka.common.message.AssignReplicasToDirsRequestData.DirectoryData;
@@ -79,7 +79,8 @@ public final class DirectoryAssignment implements AutoCloseable {
     private void assignNext(MetadataImage image) {
         List<TopicIdPartition> batch = assignable(image);
         if (!batch.isEmpty() && !isClosed) {
-            var request = request(broker.id(), broker.epoch(), broker.directories().get(0), batch);
+            var request =
+                    request(broker.id(), broker.epoch(), broker.directories().get(0), batch);
             var unused = channel.send(new AssignReplicasToDirsRequest.Builder(request))
                     .whenComplete((response, failure) -> onResponse(response, batch, image));
             return;

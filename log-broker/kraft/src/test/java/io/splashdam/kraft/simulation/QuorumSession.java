@@ -2,21 +2,21 @@ package io.splashdam.kraft.simulation;
 
 import static io.splashdam.kraft.simulation.SimulatedQuorum.CONTEXT;
 
-import io.splashdam.broker.log.TopicIdPartition;
-import org.apache.kafka.common.DirectoryId;
-import io.splashdam.kraft.lifecycle.DirectoryAssignment;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.replication.IsrChange;
 import io.splashdam.broker.simulation.cluster.Controllers;
 import io.splashdam.broker.simulation.cluster.SimulatedProcess;
 import io.splashdam.kraft.formation.NodeIdentity;
 import io.splashdam.kraft.lifecycle.BrokerLifecycle;
+import io.splashdam.kraft.lifecycle.DirectoryAssignment;
 import io.splashdam.kraft.lifecycle.IsrMessages;
 import io.splashdam.kraft.lifecycle.Registration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterPartitionResponseData;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;

@@ -63,7 +63,8 @@ record AlterReplicaLogDirs(Supplier<ClusterImage> images, Partitions partitions,
             return path.equals(String.valueOf(directory.disk().root())) ? ErrorCode.NONE : ErrorCode.LOG_DIR_NOT_FOUND;
         }
         PartitionImage state = image.partition(topic, number);
-        if (state.isr().stream().allMatch(id -> id == image.nodeId() || state.asideReplicas().contains(id))) {
+        if (state.isr().stream()
+                .allMatch(id -> id == image.nodeId() || state.asideReplicas().contains(id))) {
             return ErrorCode.NOT_ENOUGH_REPLICAS;
         }
         replica.log().damage().report(replica.startOffset(), "an operator has requested a new copy");

@@ -2,16 +2,16 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.app.CommandRun;
+import io.splashdam.tests.cluster.NodeProcess.Roles;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
-import io.splashdam.app.CommandRun;
-import io.splashdam.tests.cluster.NodeProcess.Roles;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Test;
 
 /** Replicas are repaired after a reader has met damage, or on request. The scrubber does not run yet. */
 class ReplicaRepairIT extends ClusterFixture {
@@ -54,7 +54,13 @@ class ReplicaRepairIT extends ClusterFixture {
 
     @Test
     void replicasAreCopiedAgainOnRequest() throws Exception {
-        cluster.add(3, Product.SPLASHDAM, Roles.BOTH, "offsets.topic.num.partitions=2", "transaction.state.log.num.partitions=1").start();
+        cluster.add(
+                        3,
+                        Product.SPLASHDAM,
+                        Roles.BOTH,
+                        "offsets.topic.num.partitions=2",
+                        "transaction.state.log.num.partitions=1")
+                .start();
         startLoad();
         cluster.create(new NewTopic("alone", Map.of(0, List.of(1))));
         assertThat(run("repair --broker 1 --topic alone --execute").exitCode()).isEqualTo(5);
@@ -65,10 +71,13 @@ class ReplicaRepairIT extends ClusterFixture {
         for (int round = 0; round < ROUNDS; round++) {
             NodeProcess node = cluster.node(1 + round % 3);
             int logged = node.log().length();
-            output("repair --topic numbers --topic __consumer_offsets --topic __transaction_state --execute --broker " + node.id());
-            Eventually.holds("the replicas are copied", () -> assertThat(node.log().substring(logged).lines())
-                    .filteredOn(line -> line.contains("event=replica.repaired"))
-                    .hasSize(Load.PARTITIONS + 3));
+            output("repair --topic numbers --topic __consumer_offsets --topic __transaction_state --execute --broker "
+                    + node.id());
+            Eventually.holds(
+                    "the replicas are copied",
+                    () -> assertThat(node.log().substring(logged).lines())
+                            .filteredOn(line -> line.contains("event=replica.repaired"))
+                            .hasSize(Load.PARTITIONS + 3));
             load.awaitProgress();
         }
         load.stopAndVerify();

@@ -2,9 +2,7 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.TimeUnit;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -16,8 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /**
  * Damages one kind of file of one node in each round, under load. The next round begins when the node has the same records
@@ -154,7 +153,8 @@ class StorageFaultsIT extends ClusterFixture {
                 byte[] sound = StoredRecords.bytesOf(other, partition.topicPartition);
                 byte[] found = StoredRecords.bytesOf(victim, partition.topicPartition);
                 assertThat(Arrays.mismatch(sound, found)).isIn(-1, sound.length);
-                assertThat(victim.directoryOf(partition.topicPartition).resolve("damage")).doesNotExist();
+                assertThat(victim.directoryOf(partition.topicPartition).resolve("damage"))
+                        .doesNotExist();
             });
         }
         cluster.awaitSettled();

@@ -40,7 +40,12 @@ public final class DamageSurvey {
      *
      * @param offsets the number of offsets from {@code from} on, or null if the log may lack any number of records
      */
-    public record Loss(String topic, int partition, long from, @Nullable Long offsets, String reason) {}
+    public record Loss(
+            String topic,
+            int partition,
+            long from,
+            @Nullable Long offsets,
+            String reason) {}
 
     /** Reads the checkpoint, the journal and the logs with the selected names. The caller must hold the lock. */
     public DamageSurvey(Disk disk, Predicate<String> isSelected) throws IOException {
@@ -51,7 +56,8 @@ public final class DamageSurvey {
             if (Recovery.isNamedLikeALog(name) && isSelected.test(name)) {
                 UUID topicId = PartitionMetadata.read(disk, LogFiles.LOGS + '/' + name);
                 int partition = Integer.parseInt(name.substring(dash + 1));
-                survey(new TopicIdPartition(topicId == null ? new UUID(0, 0) : topicId, name.substring(0, dash), partition));
+                survey(new TopicIdPartition(
+                        topicId == null ? new UUID(0, 0) : topicId, name.substring(0, dash), partition));
             }
         }
     }
@@ -61,7 +67,8 @@ public final class DamageSurvey {
         try {
             checkpoint = CheckpointFile.read(disk);
         } catch (CorruptLogException e) {
-            problems.add(e.getMessage() + ". Unless the broker was stopped cleanly, the last records of any partition may be lost");
+            problems.add(e.getMessage()
+                    + ". Unless the broker was stopped cleanly, the last records of any partition may be lost");
             return;
         }
         checkpoint.entries().forEach(each -> checkpointed.put(each.key(), each));
@@ -77,7 +84,8 @@ public final class DamageSurvey {
         for (int i = 0; i < entries.size(); i++) {
             JournalEntry entry = journal.load(entries.get(i));
             if (entry.sequence() != expected) {
-                problems.add("Entry " + expected + " of the journal is lost, and with it the last records of any partition may be");
+                problems.add("Entry " + expected
+                        + " of the journal is lost, and with it the last records of any partition may be");
             }
             expected = entry.sequence() + 1;
             for (JournalEntry.Part part : entry.parts()) {

@@ -37,7 +37,8 @@ public final class LogRewrite {
     private final boolean wasIncomplete;
     private final LostMarkers markers;
 
-    private LogRewrite(LogDirectory directory, PartitionLog log, SkipRequest.Range range, long nowMs) throws IOException {
+    private LogRewrite(LogDirectory directory, PartitionLog log, SkipRequest.Range range, long nowMs)
+            throws IOException {
         this.directory = directory;
         this.log = log;
         this.nowMs = nowMs;
@@ -101,7 +102,8 @@ public final class LogRewrite {
             // An older epoch after the end is from a part of the log that a leader has replaced.
             boolean isReplaced = batch.baseOffset() >= endOffset && batch.leaderEpoch() < epochs.at(endOffset);
             if (!isReplaced && makeRoomFor(batch)) {
-                if (batch.baseOffset() > log.endOffset() && (hasSkipped || !log.config().compact())) {
+                if (batch.baseOffset() > log.endOffset()
+                        && (hasSkipped || !log.config().compact())) {
                     skipTo(batch.baseOffset(), epoch);
                 }
                 hasSkipped = false;
@@ -140,7 +142,8 @@ public final class LogRewrite {
                 .with("from", log.endOffset())
                 .with("to", nextOffset - 1)
                 .toString());
-        for (Map.Entry<Long, ByteBuffer> marker : markers.before(nextOffset, nowMs).entrySet()) {
+        for (Map.Entry<Long, ByteBuffer> marker :
+                markers.before(nextOffset, nowMs).entrySet()) {
             fillTo(marker.getKey(), epoch);
             append(marker.getValue(), marker.getKey(), epoch);
         }

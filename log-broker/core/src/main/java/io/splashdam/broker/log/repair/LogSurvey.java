@@ -7,6 +7,7 @@ import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CheckpointEntry;
+import io.splashdam.broker.log.repair.DamageSurvey.Loss;
 import io.splashdam.broker.log.segment.AsideFiles;
 import io.splashdam.broker.log.segment.BatchScanner;
 import io.splashdam.broker.log.segment.Digests;
@@ -23,7 +24,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import io.splashdam.broker.log.repair.DamageSurvey.Loss;
 
 /** Finds the damage of one log in its files. Used once. */
 final class LogSurvey {
@@ -72,7 +72,8 @@ final class LogSurvey {
                 .mapToLong(each -> Math.max(each.getKey(), checkpoint.startOffset()))
                 .findFirst()
                 .orElse(noted.offset());
-        if (changed != LogDamage.NONE && (losses.isEmpty() || !isSameSegment(changed, losses.get(0).from()))) {
+        if (changed != LogDamage.NONE
+                && (losses.isEmpty() || !isSameSegment(changed, losses.get(0).from()))) {
             add(changed, 0L, "damage that can be corrected");
         }
         return losses;
@@ -118,7 +119,8 @@ final class LogSurvey {
         long offset = checkpoint.startOffset();
         try (var batches = new SoundBatches(disk, paths, endOffset)) {
             for (BatchView batch = batches.next(offset); batch != null; batch = batches.next(offset)) {
-                if (batch.baseOffset() > offset && (batches.hasSkipped() || isInChangedSegment(offset, batch.baseOffset()))) {
+                if (batch.baseOffset() > offset
+                        && (batches.hasSkipped() || isInChangedSegment(offset, batch.baseOffset()))) {
                     addGap(offset, batch.baseOffset());
                 }
                 offset = batch.nextOffset();
@@ -129,7 +131,9 @@ final class LogSurvey {
     }
 
     private boolean isInChangedSegment(long from, long to) {
-        return isChanged.subMap(Objects.requireNonNullElse(isChanged.floorKey(from), from), to).containsValue(true);
+        return isChanged
+                .subMap(Objects.requireNonNullElse(isChanged.floorKey(from), from), to)
+                .containsValue(true);
     }
 
     private void addGap(long from, long to) {

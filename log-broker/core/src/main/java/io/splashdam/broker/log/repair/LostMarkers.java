@@ -1,20 +1,20 @@
 package io.splashdam.broker.log.repair;
 
-import io.splashdam.broker.log.segment.AsideFiles;
-import io.splashdam.broker.log.segment.SoundBatches;
-import io.splashdam.broker.record.BatchView;
-import java.util.HashSet;
-import java.util.Set;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.segment.AbortedTransaction;
+import io.splashdam.broker.log.segment.AsideFiles;
 import io.splashdam.broker.log.segment.Segment;
+import io.splashdam.broker.log.segment.SoundBatches;
 import io.splashdam.broker.producer.ActiveProducer;
+import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.EndTransactionMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**

@@ -2,8 +2,8 @@ package io.splashdam.broker.log.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.simulation.SimulatedCrash;
 import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.directory.LogFixture;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.segment.LogSlice;
@@ -11,6 +11,8 @@ import io.splashdam.broker.log.segment.Segment;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.EndTransactionMarker;
+import io.splashdam.broker.simulation.SimulatedCrash;
+import io.splashdam.broker.simulation.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,8 +23,6 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import io.splashdam.broker.log.directory.LogFixture;
-import io.splashdam.broker.simulation.SimulatedDisk;
 
 /** Damages a log with transactions at random, and compares what the survey predicts with what the next start keeps. */
 class SkipDamageTest {
@@ -57,7 +57,9 @@ class SkipDamageTest {
         damage(disk, written.log, random);
 
         var survey = new DamageSurvey(disk, name -> true);
-        survey.losses().forEach(loss -> expected.subMap(loss.from(), loss.from() + loss.offsets()).clear());
+        survey.losses()
+                .forEach(loss -> expected.subMap(loss.from(), loss.from() + loss.offsets())
+                        .clear());
         survey.toRequest().write(disk);
         boolean isOutcomeKnown = rewrite(disk, random.nextInt(3) == 0 ? random.nextInt(200) : Integer.MAX_VALUE);
 
@@ -97,7 +99,9 @@ class SkipDamageTest {
             if (fixture.log.appender().producers().hasOpenTransaction(producer) && random.nextBoolean()) {
                 batch = new EndTransactionMarker(random.nextBoolean(), 0).toBatch(producer, (short) 0, i);
             } else {
-                var builder = new BatchBuilder().producer(producer, (short) 0, sequences[producer]).transactional(true);
+                var builder = new BatchBuilder()
+                        .producer(producer, (short) 0, sequences[producer])
+                        .transactional(true);
                 builder.begin(ByteBuffer.allocate(256));
                 for (int count = 1 + random.nextInt(3); count > 0; count--, sequences[producer]++) {
                     builder.append(i, null, new byte[20]);

@@ -1,10 +1,10 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.log.TopicIdPartition;
-import java.util.List;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.replication.IsrChange;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

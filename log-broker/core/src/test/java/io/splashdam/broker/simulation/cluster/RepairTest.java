@@ -81,8 +81,18 @@ class RepairTest {
         damageOf(script, 1).report(5, "test");
         script.awaitLeader(2);
         ClusterImage image = script.cluster.history.image();
-        script.cluster.machine(1).broker().replication.onImageBeforeLock(ClusterImage.ofCluster(
-                image.clusterId(), 1, image.membership(), image.topics(), Map.of(), Map.of(), image.features()));
+        script.cluster
+                .machine(1)
+                .broker()
+                .replication
+                .onImageBeforeLock(ClusterImage.ofCluster(
+                        image.clusterId(),
+                        1,
+                        image.membership(),
+                        image.topics(),
+                        Map.of(),
+                        Map.of(),
+                        image.features()));
         script.cluster.time.runFor(600);
 
         assertThat(script.replica(1).isLeader()).isTrue();
