@@ -38,7 +38,9 @@ final class Repairs {
         this.stepAside = stepAside;
     }
 
-    /** Returns whether a replica may skip damage. It would otherwise differ from a replica that the controller prefers. */
+    /**
+     * Returns whether a replica may skip damage. It would otherwise differ from a replica that the controller prefers.
+     */
     static boolean isLastCopy(TopicIdPartition id, ClusterImage image) {
         PartitionImage state = Objects.requireNonNull(Replicas.assignmentOf(id, image));
         int self = image.nodeId();

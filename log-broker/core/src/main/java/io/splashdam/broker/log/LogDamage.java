@@ -73,8 +73,8 @@ public final class LogDamage {
     }
 
     /**
-     * Reports that records from an offset on cannot be trusted, although the log has its correct end. Neither blocks nor
-     * uses the disk, and logs only news. In a cluster the replica then steps aside and is copied again.
+     * Reports that records from an offset on cannot be trusted, although the log has its correct end. Neither blocks
+     * nor uses the disk, and logs only news. In a cluster the replica then steps aside and is copied again.
      */
     public synchronized void report(long offset, String reason) {
         if (offset < state.offset) {
@@ -101,8 +101,8 @@ public final class LogDamage {
     }
 
     /**
-     * Records damage because of which the end of the log, its producers or its leader epochs are not known. Returns when
-     * the file is on the disk.
+     * Records damage because of which the end of the log, its producers or its leader epochs are not known. Returns
+     * when the file is on the disk.
      */
     public void reportFatal(CorruptLogException found) throws IOException {
         synchronized (this) {

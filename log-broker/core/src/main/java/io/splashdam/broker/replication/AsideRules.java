@@ -5,8 +5,8 @@ import io.splashdam.broker.cluster.PartitionImage;
 import java.util.List;
 
 /**
- * Decides whether a replica steps aside or returns (ADR 76). It compares the metadata with the condition of the replica,
- * so requests that were lost, delayed or based on old metadata are corrected by later ones.
+ * Decides whether a replica steps aside or returns (ADR 76). It compares the metadata with the condition of the
+ * replica, so requests that were lost, delayed or based on old metadata are corrected by later ones.
  *
  * @param self the id of this broker
  * @param state the partition

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Damages one kind of file of one node in each round, under load. The next round begins when the node has the same records
- * as the others again. {@code -Dcluster.files=REGEX} selects kinds of files, and {@code
- * -Dcluster.seconds} ends the test early.
+ * Damages one kind of file of one node in each round, under load. The next round begins when the node has the same
+ * records as the others again. {@code -Dcluster.files=REGEX} selects kinds of files, and {@code -Dcluster.seconds} ends
+ * the test early.
  */
 class StorageFaultsIT extends ClusterFixture {
     private static final String KINDS = System.getProperty("cluster.files", ".*");

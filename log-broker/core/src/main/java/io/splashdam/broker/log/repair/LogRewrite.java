@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets the damaged part of a log aside, and appends its sound batches again. All records keep their offsets. After a crash
- * the next start does the same again. Used once, between the recovery and the start of the ring.
+ * Sets the damaged part of a log aside, and appends its sound batches again. All records keep their offsets. After a
+ * crash the next start does the same again. Used once, between the recovery and the start of the ring.
  */
 public final class LogRewrite {
     private static final Logger logger = LoggerFactory.getLogger(LogRewrite.class);

@@ -8,8 +8,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the sound batches of one file. After damage it searches for the next batch with a correct checksum. The checksum
- * covers neither the base offset nor the leader epoch, so these are compared with the neighbors, and corrected.
+ * Finds the sound batches of one file. After damage it searches for the next batch with a correct checksum. The
+ * checksum covers neither the base offset nor the leader epoch, so these are compared with the neighbors, and
+ * corrected.
  */
 final class SegmentSalvage implements AutoCloseable {
     private static final int CHUNK_BYTES = 1 << 20;
