@@ -27,6 +27,7 @@ final class ExpiryClock implements MetricSource {
 
     private final InstantSource wall;
     private final LongSupplier monotonicMs;
+    private final long startedMs;
     private volatile Origins origins;
     private volatile boolean isConfirmed;
     private boolean isReported;
@@ -39,6 +40,7 @@ final class ExpiryClock implements MetricSource {
         this.wall = wall;
         this.monotonicMs = monotonicMs;
         this.isConfirmed = isConfirmed;
+        startedMs = monotonicMs.getAsLong();
         long ownMs = originOf(wall.millis());
         origins = new Origins(ownMs, ownMs);
     }
@@ -88,6 +90,10 @@ final class ExpiryClock implements MetricSource {
 
     /** Accepts small corrections of the wall clock, and reports large ones. Called periodically. */
     synchronized void check() {
+        if (!isConfirmed && monotonicMs.getAsLong() - startedMs < TOLERANCE_MS) {
+            // The other brokers may still be starting.
+            return;
+        }
         long offsetMs = offsetMs();
         boolean isSuspect = Math.abs(offsetMs) > TOLERANCE_MS || !isConfirmed;
         if (!isSuspect) {
