@@ -69,7 +69,7 @@ final class Advisor {
                 .forEach(broker -> add(
                         "broker-down",
                         "broker " + broker.id() + " is " + broker.state(),
-                        "start it, or remove it with `splashdam "
+                        "start it; if it runs, its log and /health say why it is out. Or remove it with `splashdam "
                                 + (broker.replicas() > 0 ? "reassign --away-from " : "cluster --unregister ")
                                 + broker.id() + "`"));
         new TreeSet<>(cluster.online()).forEach(this::checkLag);
