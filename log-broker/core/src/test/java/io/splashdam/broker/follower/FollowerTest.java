@@ -22,6 +22,8 @@ class FollowerTest {
         for (long baseOffset : baseOffsets) {
             batches.put(BatchBuilder.empty(baseOffset, baseOffset + 10, 0));
         }
+        // The request of an empty replica begins a copy, during which gaps are expected.
+        follower.position(batches.capacity(), 0);
         return follower.decide(new LeaderConnection.Records(batches.flip(), 100, 0), 0)
                         instanceof Follower.Append append
                 ? append.records().batches().remaining() / BatchView.HEADER_BYTES
