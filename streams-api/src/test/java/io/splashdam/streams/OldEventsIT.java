@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.processor.api.ContextualProcessor;
+import io.splashdam.streams.processor.api.Record;
+import io.splashdam.streams.state.Stores;
+import io.splashdam.streams.state.TimestampedWindowStore;
+import io.splashdam.streams.state.ValueAndTimestamp;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,7 +42,8 @@ class OldEventsIT {
             try (KafkaStreams app = rig.start(mode, this::countByDay, "repartition.purge.interval.ms", 0)) {
                 Rig.catchUp(app);
                 rig.lines.writeByKey("events", "other", "", FIRST_MS + 9 * DAY_MS);
-                Rig.eventually(() -> assertThat(rig.client.beginningOffset(CHANGELOG, 0)).isPositive());
+                Rig.eventually(() ->
+                        assertThat(rig.client.beginningOffset(CHANGELOG, 0)).isPositive());
             }
             rig.lines.writeByKey("events", "key", "", FIRST_MS + 9 * DAY_MS + 1);
 
@@ -43,6 +51,37 @@ class OldEventsIT {
 
             assertThat(counts).hasSize(11).endsWith(2L);
             assertThat(rig.client.cluster().topic(CHANGELOG).configs()).containsEntry("retention.ms", "-1");
+        }
+    }
+
+    @Test
+    void windowsThatAreAheadOfTheirEventsExpireNothing() throws InterruptedException {
+        try (Rig rig = new Rig(temp)) {
+            rig.client.createTopic("events", 1, Map.of("retention.ms", "-1"));
+            try (KafkaStreams app =
+                    rig.start(Rig.Mode.EMBEDDED, this::scheduleInAWeek, "repartition.purge.interval.ms", 0)) {
+                for (int i = 0; i < 3; i++) {
+                    rig.lines.writeByKey("events", "key" + i, "", FIRST_MS);
+                    Rig.catchUp(app);
+                }
+            }
+
+            assertThat(rig.client.endOffset(CHANGELOG, 0)).isPositive();
+            assertThat(rig.client.beginningOffset(CHANGELOG, 0)).isZero();
+        }
+    }
+
+    private void scheduleInAWeek(StreamsBuilder builder) {
+        var days = Stores.persistentTimestampedWindowStore("days", Duration.ofDays(1), Duration.ofDays(1), false);
+        builder.addStateStore(Stores.timestampedWindowStoreBuilder(days, Serdes.String(), Serdes.String()));
+        builder.<String, String>stream("events").process(Scheduler::new, "days");
+    }
+
+    private static final class Scheduler extends ContextualProcessor<String, String, Void, Void> {
+        @Override
+        public void process(Record<String, String> event) {
+            TimestampedWindowStore<String, String> days = context().getStateStore("days");
+            days.put(event.key(), ValueAndTimestamp.make("due", event.timestamp()), event.timestamp() + 7 * DAY_MS);
         }
     }
 

@@ -7,6 +7,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.LocalException;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.HostBroker;
@@ -252,7 +253,20 @@ public final class Embedded implements LogClient {
 
     @Override
     public void deleteOlder(Map<TopicPartition, Long> timestampsMs) {
-        timestampsMs.forEach((partition, timeMs) -> deleteBefore(Map.of(partition, offsetForTime(partition, timeMs))));
+        timestampsMs.forEach(this::deleteOlder);
+    }
+
+    /** Deletes nothing if all records are older, because the last ones may hold the stream time of their store. */
+    private void deleteOlder(TopicPartition partition, long timestampMs) {
+        try {
+            long end = endOffset(partition);
+            long offset = offsetForTime(partition, timestampMs);
+            if (offset < end) {
+                deleteBefore(Map.of(partition, offset));
+            }
+        } catch (LocalException e) {
+            log.info("Cannot delete the expired records of {}: {}", partition, e.getMessage());
+        }
     }
 
     @Override

@@ -52,13 +52,14 @@ final class ChangelogExpiry {
                 if (!store.spec().hasOwnChangelog() || store.spec().shape().kind() == StoreShape.Kind.KEY_VALUE) {
                     continue;
                 }
-                var changelog = new TopicPartition(config.changelogTopic(store.spec()), task.id().partition());
+                var changelog = new TopicPartition(
+                        config.changelogTopic(store.spec()), task.id().partition());
                 Long timeMs = committedMs.get(store);
                 if (timeMs != null) {
                     addExpired(store, changelog, Math.min(timeMs, nowMs), expired);
                 }
                 if (isDue) {
-                    long streamTimeMs = store.external() == null ? store.streamTimeMs() : task.streamTimeMs();
+                    long streamTimeMs = streamTimeOf(store, task);
                     uncommittedMs.put(store, streamTimeMs);
                     warnIfTooOld(store.spec().shape(), changelog.topic(), streamTimeMs, nowMs);
                 }
@@ -69,6 +70,11 @@ final class ChangelogExpiry {
             logClient.deleteOlder(expired);
             deletedBeforeMs.putAll(expired);
         }
+    }
+
+    /** A processor may put windows that begin long after their events, whose times the changelog has. */
+    private static long streamTimeOf(RawStore store, Task task) {
+        return store.external() == null ? Math.min(store.streamTimeMs(), task.streamTimeMs()) : task.streamTimeMs();
     }
 
     private void addExpired(RawStore store, TopicPartition changelog, long timeMs, Map<TopicPartition, Long> expired) {
