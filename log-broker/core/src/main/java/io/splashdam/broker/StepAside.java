@@ -15,8 +15,10 @@ import io.splashdam.broker.replication.AsideRules.Condition;
 import io.splashdam.broker.replication.AsideRules.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,7 @@ final class StepAside {
     private final Scheduler scheduler;
     private final List<Cause> causes = new CopyOnWriteArrayList<>();
     private final Map<PartitionLog, Copy> copies = new HashMap<>();
+    private final Set<PartitionLog> wereAside = new HashSet<>();
     private ClusterImage image;
     private boolean isScheduled;
 
@@ -128,10 +131,11 @@ final class StepAside {
         List<TopicIdPartition> leaving = new ArrayList<>();
         List<TopicIdPartition> returning = new ArrayList<>();
         copies.keySet().removeIf(log -> log.isDeleted() || log.damage().isSound());
+        wereAside.removeIf(PartitionLog::isDeleted);
         isScheduled = !causes.isEmpty();
         for (Partition each : partitions.all()) {
             AsideRules rules = rulesOf(each);
-            Step step = rules == null ? Step.NONE : rules.next(conditionOf(each, rules), each.endOffset() > 0);
+            Step step = rules == null ? Step.NONE : nextStep(each, rules);
             if (step != Step.NONE) {
                 (step == Step.LEAVE ? leaving : returning).add(each.log().id());
                 isScheduled = true;
@@ -140,6 +144,13 @@ final class StepAside {
         if (isScheduled) {
             send(leaving, true, () -> send(returning, false, () -> scheduler.schedule(RETRY_MS, this::check)));
         }
+    }
+
+    private Step nextStep(Partition replica, AsideRules rules) {
+        if (rules.isAside()) {
+            wereAside.add(replica.log());
+        }
+        return rules.next(conditionOf(replica, rules), replica.endOffset() > 0, wereAside.contains(replica.log()));
     }
 
     private void send(List<TopicIdPartition> replicas, boolean isAside, Runnable then) {

@@ -38,15 +38,18 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
      * Returns the next request.
      *
      * @param hasRecords whether the log has ever had records. The replica of a replaced disk must not become the leader
+     * @param wasAside whether this process has seen the replica aside. Otherwise an empty one may be on a replaced disk,
+     *     and still be listed as the last in-sync replica by a controller without eligible leaders
      */
-    public Step next(Condition condition, boolean hasRecords) {
+    public Step next(Condition condition, boolean hasRecords, boolean wasAside) {
         if (condition == Condition.INCOMPLETE || condition == Condition.COPIED) {
             boolean mayBeInSync = condition == Condition.COPIED && hasOtherLeader();
             return !isAside() || (isInSync() && !mayBeInSync) ? Step.LEAVE : Step.NONE;
         }
         if (state.leader() == PartitionImage.NO_LEADER) {
             // The controller elects a replica not when it returns, but at the next request.
-            return isLastResort(hasRecords) && (isAside() || isActive(self)) ? Step.RETURN : Step.NONE;
+            boolean isDue = isAside() || (isActive(self) && (hasRecords || wasAside));
+            return isDue && isLastResort(hasRecords) ? Step.RETURN : Step.NONE;
         }
         if (condition == Condition.SOUND) {
             return isAside() && isInSync() ? Step.RETURN : Step.NONE;
