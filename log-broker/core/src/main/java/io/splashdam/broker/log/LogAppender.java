@@ -1,6 +1,7 @@
 package io.splashdam.broker.log;
 
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.segment.AbortedTransaction;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.Segment;
@@ -240,12 +241,23 @@ public final class LogAppender {
     private Segment rollIfFull(LogEnd before, long nowMs) throws IOException {
         Segment active = before.segment();
         if (active.isFullFor(staged.sizeBytes(), staged.nextOffset() - 1, log.config())
-                || (!staged.aborts().isEmpty() && active.transactions().isFull())
+                || (!staged.aborts().isEmpty() && !acceptsAborts(active))
                 || (active.isDueFor(staged.maxTimestampMs(), nowMs, log.config())
                         && !isTooEarlyToRoll(active, nowMs))) {
             rollWithoutStaged(nowMs);
         }
         return log.end().segment();
+    }
+
+    /** Loads the transaction index before the write. A failure after it would leave batches beyond the log end. */
+    private boolean acceptsAborts(Segment active) throws IOException {
+        try {
+            active.transactions().load();
+            return !active.transactions().isFull();
+        } catch (CorruptLogException e) {
+            log.damage().report(e);
+            return false;
+        }
     }
 
     /**
