@@ -1,6 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.journal.WriteOutage;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
@@ -55,8 +54,6 @@ final class Maintenance {
             // First, because a failure of the retention must not keep producers from expiring.
             partition.writer().expireProducers(nowMs, producerExpirationMs.getAsLong());
             partition.log().retention().maintain(nowMs, partition.highWatermark(), partition.isLeader());
-        } catch (CorruptLogException e) {
-            partition.log().damage().report(e);
         } catch (IOException e) {
             // The next round retries.
             writeOutage.begin("retention of " + partition, e);

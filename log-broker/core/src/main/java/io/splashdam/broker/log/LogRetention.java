@@ -1,5 +1,6 @@
 package io.splashdam.broker.log;
 
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.Segment;
 import io.splashdam.broker.log.segment.Segments;
@@ -92,9 +93,15 @@ public final class LogRetention {
         return null;
     }
 
+    /** A segment of unknown age does not expire. Earlier ones still do, and {@code retention.bytes} still applies. */
     private boolean isExpired(Segment segment, long nowMs) throws IOException {
-        return log.config().retentionMs() >= 0
-                && nowMs - Retention.timeOf(segment) > log.config().retentionMs();
+        try {
+            return log.config().retentionMs() >= 0
+                    && nowMs - Retention.timeOf(segment) > log.config().retentionMs();
+        } catch (CorruptLogException e) {
+            log.damage().report(e);
+            return false;
+        }
     }
 
     private List<Retention.Candidate> retained(long nowMs, boolean isLeader) throws IOException {
