@@ -207,8 +207,10 @@ public final class PartitionLog {
             return LogSlice.empty(offset);
         }
         try {
-            return LogReader.read(seen, seenEnd, offset, maxBytes, limit, atLeastOneBatch)
-                    .watched(appender.isFresh(offset), found -> onReadFailed(found, truncations));
+            LogSlice slice = damage.isDamaged()
+                    ? LogReader.readBeforeDamage(seen, seenEnd, offset, maxBytes, limit, atLeastOneBatch)
+                    : LogReader.read(seen, seenEnd, offset, maxBytes, limit, atLeastOneBatch);
+            return slice.watched(appender.isFresh(offset), found -> onReadFailed(found, truncations));
         } catch (IOException e) {
             onReadFailed(e, truncations);
             // The log may have been truncated or its start advanced during the read.

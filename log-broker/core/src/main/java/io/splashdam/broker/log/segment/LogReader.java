@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.segment;
 
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.broker.record.RecordView;
@@ -68,6 +69,36 @@ public final class LogReader {
         }
         // Compaction has removed all records up to the limit.
         return LogSlice.empty(offset);
+    }
+
+    /**
+     * Reads like {@link #read}, but verifies the batches at once, and returns fewer if one of them is damaged.
+     *
+     * @throws CorruptLogException if the first batch cannot be read
+     */
+    public static LogSlice readBeforeDamage(
+            Segment[] segments, LogEnd end, long offset, int maxBytes, long limit, boolean atLeastOneBatch)
+            throws IOException {
+        try {
+            return verified(read(segments, end, offset, maxBytes, limit, atLeastOneBatch));
+        } catch (CorruptLogException e) {
+            // A damaged first batch ends the search at once, because clients repeat their requests.
+            verified(read(segments, end, offset, 0, limit, true)).release();
+            if (maxBytes <= 0) {
+                throw e;
+            }
+            return readBeforeDamage(segments, end, offset, maxBytes / 8, limit, true);
+        }
+    }
+
+    private static LogSlice verified(LogSlice slice) throws IOException {
+        try {
+            slice.verify();
+            return slice;
+        } catch (IOException e) {
+            slice.release();
+            throw e;
+        }
     }
 
     /** Reads from one segment. Returns null if compaction has removed all its records from {@code offset} on. */
