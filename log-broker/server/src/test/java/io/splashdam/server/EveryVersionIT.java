@@ -2,6 +2,9 @@ package io.splashdam.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
+import org.junit.jupiter.api.Test;
+import org.apache.kafka.common.protocol.Errors;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.server.wire.SupportedApis;
 import java.util.List;
@@ -301,6 +304,17 @@ class EveryVersionIT {
             assertThat(group.topics().get(0).partitions().get(0).committedOffset())
                     .isEqualTo(9);
         });
+    }
+
+    @Test
+    void offsetFetchRefusesTheFifthEntryOfAGroup() {
+        offsetCommit(9);
+        var entry = new OffsetFetchRequestGroup().setGroupId("committers").setTopics(null);
+        var request = new OffsetFetchRequestData().setGroups(Collections.nCopies(5, entry));
+
+        assertThat(client.ask(request, 9, OffsetFetchResponseData.class).groups())
+                .extracting(group -> Errors.forCode(group.errorCode()))
+                .containsExactly(Errors.NONE, Errors.NONE, Errors.NONE, Errors.NONE, Errors.INVALID_REQUEST);
     }
 
     static Stream<Integer> coordinators() {

@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import java.util.concurrent.ConcurrentHashMap;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  * Version 8 supports several groups in one request (KIP-709). Version 9 adds member epochs of the consumer protocol.
  * Version 10 uses topic ids instead of names.
  *
- * <p>A group or partition that is repeated is answered once, because it would multiply the response.
+ * <p>As in Kafka, each entry of a repeated group is answered. Repetitions multiply the response, so only a few are
+ * allowed, and a partition is answered once in each entry.
  *
  * <p>Requires DESCRIBE on the group and on each topic. A request for all topics returns only the allowed ones.
  */
@@ -50,6 +52,7 @@ record OffsetFetch(PartitionLookup lookup, GroupCoordinator coordinator)
     private static final int FIRST_WITH_ERROR = 2;
     private static final int FIRST_WITH_GROUPS = 8;
     private static final int FIRST_WITH_IDS = 10;
+    private static final int MAX_ENTRIES_PER_GROUP = 4;
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(OffsetFetchRequestData request, RequestContext requestContext) {
@@ -181,11 +184,14 @@ record OffsetFetch(PartitionLookup lookup, GroupCoordinator coordinator)
 
     private CompletionStage<OffsetFetchResponseData> several(
             OffsetFetchRequestData request, Permissions permissions, boolean byId) {
-        Set<String> seen = new HashSet<>();
-        List<OffsetFetchRequestGroup> groups = request.groups().stream()
-                .filter(group -> seen.add(group.groupId()))
-                .toList();
-        return Slices.map(groups, group -> group(group, permissions, request.requireStable(), byId))
+        Map<String, Integer> counts = new ConcurrentHashMap<>();
+        return Slices.map(
+                        request.groups(),
+                        group -> counts.merge(group.groupId(), 1, Integer::sum) <= MAX_ENTRIES_PER_GROUP
+                                ? group(group, permissions, request.requireStable(), byId)
+                                : Futures.completed(new OffsetFetchResponseGroup()
+                                        .setGroupId(group.groupId())
+                                        .setErrorCode(ErrorCode.INVALID_REQUEST.code())))
                 .thenApply(results -> new OffsetFetchResponseData().setGroups(results));
     }
 
