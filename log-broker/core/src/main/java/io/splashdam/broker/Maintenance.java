@@ -1,5 +1,7 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.ring.AppendTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import io.splashdam.broker.log.journal.WriteOutage;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
@@ -21,6 +23,9 @@ final class Maintenance {
     private final ExpiryClock clock;
     private final LongSupplier producerExpirationMs;
 
+    /** The partitions of the last round that still wait for the append thread. */
+    private final AtomicInteger unfinished = new AtomicInteger();
+
     Maintenance(
             Partitions partitions,
             Ring ring,
@@ -40,9 +45,19 @@ final class Maintenance {
 
     void run() {
         clock.check();
+        if (unfinished.get() > 0) {
+            return;
+        }
         for (Partition partition : partitions.all()) {
-            // A full ring rejects the task. The next round repeats it.
-            ring.tryRun(wallMs -> maintain(partition, clock.earliestMs()));
+            unfinished.incrementAndGet();
+            AppendTask task = wallMs -> {
+                unfinished.decrementAndGet();
+                maintain(partition, clock.earliestMs());
+            };
+            // A full ring would otherwise reject the same partitions in each round.
+            if (!ring.tryRun(task)) {
+                ring.run(task);
+            }
         }
     }
 
