@@ -16,6 +16,9 @@ final class TurnQueue {
     /** Other clients need several round trips to log in, and must not wait this long for each. */
     private static final long LONG_TURN_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** A longer turn means that the process was paused or the disk has hung, which is not the client's fault. */
+    private static final long MAX_REST_NS = TimeUnit.SECONDS.toNanos(2);
+
     private static final int CHECKS_PER_REST = 4;
 
     /** Counts the work of all clients on an event loop. */
@@ -73,7 +76,7 @@ final class TurnQueue {
         long before = workCount[0];
         var unused = loop.schedule(
                 () -> rest(workCount[0] == before ? 0 : checksLeft - 1),
-                usedNs / CHECKS_PER_REST,
+                Math.min(usedNs, MAX_REST_NS) / CHECKS_PER_REST,
                 TimeUnit.NANOSECONDS);
     }
 
