@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import java.util.concurrent.CompletionStage;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -269,14 +270,14 @@ public final class ApiRouter implements FrameHandler {
     }
 
     private record Route<Q extends ApiMessage>(Class<Q> request, RequestHandler<Q> api) {
-        void respond(
+        CompletionStage<?> respond(
                 Connection connection,
                 PendingResponse pendingResponse,
                 RequestHeader header,
                 ApiMessage body,
                 RequestContext requestContext,
                 RequestTimer.TimedRequest timedRequest) {
-            api.handle(request.cast(body), requestContext).whenComplete((response, failure) -> {
+            return api.handle(request.cast(body), requestContext).whenComplete((response, failure) -> {
                 int throttleMs = requestContext.throttle().throttleMs();
                 if (throttleMs > 0 && response != null) {
                     ThrottleTime.set(response, throttleMs);

@@ -7,7 +7,7 @@ import java.util.List;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.jspecify.annotations.Nullable;
 
-/** Knows which requests can keep a coordinator or the append thread busy. Thread-safe. */
+/** Knows which requests can keep a coordinator, the append thread or the controller busy. Thread-safe. */
 final class SharedThreads {
     /** Commits up to this estimated size, which is about a hundred partitions, are always cheap. */
     private static final long SMALL_BYTES = 64 << 10;
@@ -16,14 +16,18 @@ final class SharedThreads {
     private final SharedThread transactions;
     private final SharedThread append;
 
+    /** Its queue would keep the requests of closed connections, which no other limit counts. */
+    private final SharedThread controller =
+            new SharedThread((response, task) -> response.whenComplete((result, failure) -> task.run()));
+
     SharedThreads(Broker broker) {
-        groups = new SharedThread(broker.groups()::afterQueuedRequests);
-        transactions = new SharedThread(broker.transactions()::afterQueuedRequests);
-        append = new SharedThread(task -> broker.ring().run(nowMs -> task.run()));
+        groups = new SharedThread((response, task) -> broker.groups().afterQueuedRequests(task));
+        transactions = new SharedThread((response, task) -> broker.transactions().afterQueuedRequests(task));
+        append = new SharedThread((response, task) -> broker.ring().run(nowMs -> task.run()));
     }
 
     /** Runs {@code handle} at once, or when the client's previous expensive request has been decided. */
-    void admit(Connection connection, DecodedRequest.Request request, Runnable handle) {
+    void admit(Connection connection, DecodedRequest.Request request, SharedThread.Handler handle) {
         SharedThread thread = threadOf(request);
         if (thread == null) {
             handle.run();
@@ -33,7 +37,7 @@ final class SharedThreads {
     }
 
     void onClose(Connection connection) {
-        List.of(groups, transactions, append).forEach(thread -> thread.onClose(connection));
+        List.of(groups, transactions, append, controller).forEach(thread -> thread.onClose(connection));
     }
 
     private @Nullable SharedThread threadOf(DecodedRequest.Request request) {
@@ -55,6 +59,8 @@ final class SharedThreads {
             case LIST_TRANSACTIONS, DESCRIBE_TRANSACTIONS -> transactions;
             case ADD_PARTITIONS_TO_TXN -> isLarge ? transactions : null;
             case DESCRIBE_PRODUCERS -> append;
+            case CREATE_TOPICS, DELETE_TOPICS, CREATE_PARTITIONS, ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS ->
+                controller;
             default -> null;
         };
     }

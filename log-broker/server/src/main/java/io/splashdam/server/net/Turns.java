@@ -45,6 +45,11 @@ public final class Turns {
         });
     }
 
+    /** Runs a task on the event loop, before those that wait for a turn. It counts as work of the client. Thread-safe. */
+    public void executeFirst(Runnable task) {
+        connection.execute(() -> run(task));
+    }
+
     /**
      * Calls {@code step} until it returns false. If that takes longer than a turn, it continues in later turns, and the
      * connection pauses meanwhile. Must be called while a frame is processed.
