@@ -1,13 +1,12 @@
 package io.splashdam.kraft.rpc;
 
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.server.login.ClientSecurity;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.ClientRequest;
@@ -22,19 +21,20 @@ import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the active controller, one at a time and in order. A thread of its own owns the connection and
- * completes the futures. They fail with a {@link TimeoutException} if no active controller has answered; the request may
- * have taken effect nevertheless.
+ * Sends requests to the active controller, one at a time. Those of one user stay in order. The users and the broker
+ * itself take turns, so that none can delay the others. A thread of its own owns the connection and completes the
+ * futures. They fail with a {@link TimeoutException} if no active controller has answered; the request may have taken
+ * effect nevertheless.
  */
 public final class ControllerChannel implements Supervised, AutoCloseable {
-    private static final int MAX_QUEUED_REQUESTS = 10_000;
+    private static final int MAX_REQUESTS_PER_USER = 10_000;
 
     /** The interval at which a waiting request looks for a new controller, and the delay after a failure. */
     private static final long RETRY_MS = 20;
 
     private static final long IDLE_POLL_MS = 60_000;
 
-    private final BlockingQueue<Call> queue = new LinkedBlockingQueue<>(MAX_QUEUED_REQUESTS);
+    private final FairQueue<Call> queue = new FairQueue<>(MAX_REQUESTS_PER_USER);
     private final Supplier<Optional<Node>> activeController;
     private final int timeoutMs;
     private final NetworkClient client;
@@ -64,17 +64,21 @@ public final class ControllerChannel implements Supervised, AutoCloseable {
 
     /** Sends a request, and repeats it if the controller changes or the connection is lost. */
     public CompletableFuture<ApiMessage> send(AbstractRequest.Builder<?> request) {
-        return enqueue(request, true);
+        return sendFor(Owner.NONE, request);
+    }
+
+    CompletableFuture<ApiMessage> sendFor(Owner user, AbstractRequest.Builder<?> request) {
+        return enqueue(user, request, true);
     }
 
     /** Sends a request at most once. An error in the response therefore means that the request had no effect. */
     public CompletableFuture<ApiMessage> sendOnce(AbstractRequest.Builder<?> request) {
-        return enqueue(request, false);
+        return enqueue(Owner.NONE, request, false);
     }
 
-    private CompletableFuture<ApiMessage> enqueue(AbstractRequest.Builder<?> request, boolean isRetried) {
+    private CompletableFuture<ApiMessage> enqueue(Owner user, AbstractRequest.Builder<?> request, boolean isRetried) {
         var call = new Call(request, isRetried, Time.SYSTEM.hiResClockMs() + timeoutMs, new CompletableFuture<>());
-        if (!queue.offer(call) || isClosed) {
+        if (!queue.offer(user, call) || isClosed) {
             fail(call);
         } else {
             client.wakeup();
@@ -97,7 +101,9 @@ public final class ControllerChannel implements Supervised, AutoCloseable {
                 call.response().completeExceptionally(e);
             }
         }
-        List.copyOf(queue).forEach(ControllerChannel::fail);
+        for (Call call = queue.poll(); call != null; call = queue.poll()) {
+            fail(call);
+        }
         client.close();
     }
 
