@@ -1,5 +1,7 @@
 package io.splashdam.broker.controller;
 
+import java.util.Queue;
+import java.util.concurrent.LinkedBlockingQueue;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
@@ -54,6 +56,7 @@ public final class LocalController implements Controller {
      */
     private final Deque<MetadataCommand> pendingUndos = new ArrayDeque<>();
 
+    private final Queue<CompletableFuture<Long>> producerIdRequests = new LinkedBlockingQueue<>();
     private long nextProducerId;
     private long producerIdsEnd;
 
@@ -156,14 +159,9 @@ public final class LocalController implements Controller {
     @Override
     public CompletableFuture<Long> nextProducerId() {
         CompletableFuture<Long> future = new CompletableFuture<>();
+        producerIdRequests.add(future);
         try {
-            thread.execute(() -> {
-                try {
-                    future.complete(takeProducerId());
-                } catch (IOException | RuntimeException e) {
-                    future.completeExceptionally(e);
-                }
-            });
+            thread.execute(this::giveProducerIds);
         } catch (RejectedExecutionException stopped) {
             future.completeExceptionally(stopped);
         }
@@ -173,6 +171,18 @@ public final class LocalController implements Controller {
     @Override
     public long producerIdsEnd() {
         return shard.nextProducerId();
+    }
+
+    /** Runs before each change too, so that new producers do not wait for the topics that another user creates. */
+    private void giveProducerIds() {
+        for (int left = producerIdRequests.size(); left > 0; left--) {
+            CompletableFuture<Long> request = producerIdRequests.remove();
+            try {
+                request.complete(takeProducerId());
+            } catch (IOException | RuntimeException e) {
+                request.completeExceptionally(e);
+            }
+        }
     }
 
     private long takeProducerId() throws IOException {
@@ -195,7 +205,10 @@ public final class LocalController implements Controller {
             boolean validateOnly, Supplier<MetadataDecision> decide, Supplier<@Nullable TopicImage> topic) {
         CompletableFuture<Outcome> future = new CompletableFuture<>();
         try {
-            thread.execute(() -> future.complete(run(validateOnly, decide, topic)));
+            thread.execute(() -> {
+                giveProducerIds();
+                future.complete(run(validateOnly, decide, topic));
+            });
         } catch (RejectedExecutionException stopped) {
             future.complete(NOT_RUNNING);
         }
