@@ -12,11 +12,14 @@ import org.jspecify.annotations.Nullable;
  * expression must match the whole name. Stateless.
  */
 public final class ClientPattern {
-    /** Expressions up to this size may be matched against any number of names. */
+    /** Expressions up to this size may take up to {@link #MAX_STEPS}. */
     private static final int ORDINARY_SIZE = 256;
 
     /** The further steps that larger expressions may take in the worst case. A step takes about 10 ns. */
     private static final long MAX_EXTRA_STEPS = 30_000_000;
+
+    /** A larger heap holds more names, but the coordinator must not work for so long that it counts as stuck. */
+    private static final long MAX_STEPS = 500_000_000;
 
     private static final int STEPS_TO_COMPILE_AN_INSTRUCTION = 100;
 
@@ -52,7 +55,7 @@ public final class ClientPattern {
             // Each instruction runs at most once for a character. In a list of names, it runs once for a name.
             boolean isList = size > ORDINARY_SIZE && LIST_OF_NAMES.matches(regex);
             steps += size * (STEPS_TO_COMPILE_AN_INSTRUCTION + (isList ? names.size() : chars));
-            if (steps > MAX_EXTRA_STEPS + ORDINARY_SIZE * chars) {
+            if (steps > Math.min(MAX_STEPS, MAX_EXTRA_STEPS + ORDINARY_SIZE * chars)) {
                 return false;
             }
         }

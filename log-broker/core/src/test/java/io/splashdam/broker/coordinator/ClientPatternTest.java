@@ -77,6 +77,14 @@ class ClientPatternTest {
     }
 
     @Test
+    void namesThatFillALargeHeapDoNotKeepTheCoordinatorBusy() {
+        List<String> names = Collections.nCopies(500, "a".repeat(30_000));
+
+        assertThat(ClientPattern.isAffordable(List.of("(.*a){30}"), names)).isFalse();
+        assertThat(ClientPattern.isAffordable(List.of("orders-.*"), names)).isTrue();
+    }
+
+    @Test
     void matchingIsBoundedByTheNames() {
         List<String> names = Collections.nCopies(5_000, "a".repeat(100));
         String wide = "(.*a){600}";
