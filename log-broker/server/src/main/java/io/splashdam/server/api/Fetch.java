@@ -84,8 +84,8 @@ final class Fetch {
             followerSessions.put(connection, session.id());
         }
         FetchRead read = new FetchRead(sources, decoded, found, requestContext, timedRequest);
-        // A request does not wait if the waiting ones of its client have used up their share of the heap.
-        if (isClosing || read.tryRead() || !pendingResponse.tryHold(read.heapBytes())) {
+        // A request does not wait if the waiting ones of its client have most of their share of the heap.
+        if (isClosing || read.tryRead() || !pendingResponse.tryHoldSpare(read.heapBytes())) {
             pendingResponse.send(read.toResponse(pendingResponse.hasSpareMemory()));
             timedRequest.ended();
         } else {

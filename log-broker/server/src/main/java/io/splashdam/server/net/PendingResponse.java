@@ -61,6 +61,11 @@ public final class PendingResponse {
         return true;
     }
 
+    /** Counts heap as {@link #tryHold} does, for a request that need not wait. It leaves room for those that must. */
+    public boolean tryHoldSpare(long bytes) {
+        return (bytes <= SMALL_BYTES || !share.heap().holdsMoreThan(0.75)) && tryHold(bytes);
+    }
+
     /** Counts heap as {@link #tryHold} does, and closes the connection if that fails. */
     public boolean holdOrClose(long bytes) {
         boolean isHeld = tryHold(bytes);

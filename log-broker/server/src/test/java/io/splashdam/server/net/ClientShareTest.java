@@ -104,6 +104,14 @@ class ClientShareTest {
     }
 
     @Test
+    void waitingFetchesLeaveHeapForOtherRequestsOfTheirClient() throws IOException {
+        connect('a').send(new byte[] {'f'});
+        await().pollInterval(Duration.ofMillis(5)).until(() -> worked.get() == 1);
+
+        connect('a').send(new byte[] {'c'}).receive();
+    }
+
+    @Test
     void userCannotTakeAllConnections() throws IOException {
         for (int i = 0; i < 70; i++) {
             connect('e');
@@ -134,7 +142,7 @@ class ClientShareTest {
         return frames;
     }
 
-    /** Logs in a user, works for a whole turn, or sends a large response, depending on the first byte of a frame. */
+    /** Logs in a user, works for a turn, holds heap or sends a large response, depending on the first byte. */
     private final class Handler implements SecuredHandler {
         @Override
         public void onFrame(Connection connection, Frame frame) {
@@ -148,10 +156,20 @@ class ClientShareTest {
                 worked.incrementAndGet();
             }
             frame.release();
+            PendingResponse pending = connection.expectResponse();
+            if (kind == 'f') {
+                while (pending.tryHoldSpare(MIB)) {
+                    // Stands for as many waiting fetches as the client gets.
+                }
+                worked.incrementAndGet();
+                return;
+            } else if (kind == 'c') {
+                pending.holdOrClose(MIB);
+            }
             int bytes = kind == LARGE[0] ? MIB : 0;
             Payload payload = Payload.withHead(bytes);
             payload.head().writeZero(bytes);
-            connection.expectResponse().send(payload);
+            pending.send(payload);
         }
 
         @Override
