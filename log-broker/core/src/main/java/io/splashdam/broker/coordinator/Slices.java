@@ -24,7 +24,7 @@ public final class Slices {
     }
 
     /** Adds the results of {@code parts} to a list, in their order. */
-    public static <R> CompletionStage<List<R>> gather(List<R> into, List<CompletionStage<R>> parts) {
+    public static <R> CompletionStage<List<R>> gather(List<R> into, List<? extends CompletionStage<R>> parts) {
         CompletionStage<List<R>> gathered = CompletableFuture.completedFuture(into);
         for (CompletionStage<R> part : parts) {
             gathered = gathered.thenCombine(part, (list, result) -> {

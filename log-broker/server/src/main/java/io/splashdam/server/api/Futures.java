@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.coordinator.Slices;
 import io.splashdam.server.net.Turns;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -41,19 +42,6 @@ final class Futures {
      * Completes when all parts have completed. Passes their results to {@code combine}, in the order of {@code parts}.
      */
     static <T, R> CompletionStage<R> combine(List<? extends CompletionStage<T>> parts, Function<List<T>, R> combine) {
-        CompletableFuture<?>[] futures = new CompletableFuture<?>[parts.size()];
-        List<CompletableFuture<T>> results = new ArrayList<>(parts.size());
-        for (int i = 0; i < futures.length; i++) {
-            CompletableFuture<T> future = parts.get(i).toCompletableFuture();
-            futures[i] = future;
-            results.add(future);
-        }
-        return CompletableFuture.allOf(futures).thenApply(done -> {
-            List<T> values = new ArrayList<>(results.size());
-            for (CompletableFuture<T> result : results) {
-                values.add(result.join());
-            }
-            return combine.apply(values);
-        });
+        return Slices.<T>gather(new ArrayList<>(parts.size()), parts).thenApply(combine);
     }
 }
