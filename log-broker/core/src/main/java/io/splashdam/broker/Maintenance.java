@@ -1,14 +1,14 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.ring.AppendTask;
-import java.util.concurrent.atomic.AtomicInteger;
 import io.splashdam.broker.log.journal.WriteOutage;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
+import io.splashdam.broker.ring.AppendTask;
 import io.splashdam.broker.ring.Ring;
 import java.io.IOException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**

@@ -2,11 +2,9 @@ package io.splashdam.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
-import org.junit.jupiter.api.Test;
-import org.apache.kafka.common.protocol.Errors;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.server.wire.SupportedApis;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -81,9 +79,11 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

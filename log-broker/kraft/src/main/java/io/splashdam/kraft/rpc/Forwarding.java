@@ -25,8 +25,10 @@ public final class Forwarding {
     /** Sends a client's request in an envelope (KIP-590), and returns the header and body of the response. */
     public static CompletableFuture<ByteBuffer> sendFor(Caller caller, ControllerChannel channel, ByteBuffer request) {
         byte[] principal = PRINCIPALS.serialize(new KafkaPrincipal(caller.type(), caller.user()));
-        return channel.sendFor(caller.owner(), new EnvelopeRequest.Builder(
-                        request.slice(), principal, caller.address().getAddress()))
+        return channel.sendFor(
+                        caller.owner(),
+                        new EnvelopeRequest.Builder(
+                                request.slice(), principal, caller.address().getAddress()))
                 .thenApply(message -> {
                     var response = (EnvelopeResponseData) message;
                     Errors.forCode(response.errorCode()).maybeThrow();

@@ -1,6 +1,5 @@
 package io.splashdam.server.api;
 
-import java.util.concurrent.CompletionStage;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -30,6 +29,7 @@ import io.splashdam.server.wire.ThrottleTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;

@@ -22,7 +22,8 @@ final class SharedThreads {
 
     SharedThreads(Broker broker) {
         groups = new SharedThread((response, task) -> broker.groups().afterQueuedRequests(task));
-        transactions = new SharedThread((response, task) -> broker.transactions().afterQueuedRequests(task));
+        transactions =
+                new SharedThread((response, task) -> broker.transactions().afterQueuedRequests(task));
         append = new SharedThread((response, task) -> broker.ring().run(nowMs -> task.run()));
     }
 

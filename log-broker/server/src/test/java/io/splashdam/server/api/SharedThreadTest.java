@@ -80,7 +80,8 @@ class SharedThreadTest implements FrameHandler {
 
     private void send(int connections, String frames) throws IOException {
         for (int i = 0; i < connections; i++) {
-            Socket socket = new Socket(listener.address().getAddress(), listener.address().getPort());
+            Socket socket = new Socket(
+                    listener.address().getAddress(), listener.address().getPort());
             sockets.add(socket);
             socket.getOutputStream().write(frames.getBytes(US_ASCII));
         }
