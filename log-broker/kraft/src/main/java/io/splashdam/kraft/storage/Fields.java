@@ -1,19 +1,16 @@
 package io.splashdam.kraft.storage;
 
+import io.splashdam.broker.log.disk.CheckedText;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.zip.CRC32C;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.jspecify.annotations.Nullable;
 
 /** Holds named values, with one {@code key=value} per line as their encoding. Readers ignore keys that they do not know. */
 public final class Fields {
-    private static final int CHECKSUM_LINE_BYTES = "crc=00000000\n".length();
-
     private final Map<String, String> values = new TreeMap<>();
 
     /** Returns the values of all lines that have a key. */
@@ -35,11 +32,8 @@ public final class Fields {
         while (end > 0 && bytes.get(end - 1) == 0) {
             end--;
         }
-        if (end < CHECKSUM_LINE_BYTES) {
-            return null;
-        }
-        Fields fields = parse(bytes.slice(CHECKSUM_LINE_BYTES, end - CHECKSUM_LINE_BYTES));
-        return ByteBuffer.wrap(fields.toCheckedBytes()).equals(bytes.slice(0, end)) ? fields : null;
+        String lines = CheckedText.decode(bytes.slice(0, end));
+        return lines == null ? null : parse(StandardCharsets.UTF_8.encode(lines));
     }
 
     /** Adds a value unless it is null. */
@@ -99,16 +93,9 @@ public final class Fields {
         return nodes;
     }
 
-    /** Returns the lines after a line with their CRC-32C. */
+    /** Returns the lines as a {@link CheckedText}. */
     public byte[] toCheckedBytes() {
-        byte[] lines = toBytes();
-        var crc = new CRC32C();
-        crc.update(lines);
-        String first = "crc=" + HexFormat.of().toHexDigits((int) crc.getValue()) + '\n';
-        return ByteBuffer.allocate(CHECKSUM_LINE_BYTES + lines.length)
-                .put(first.getBytes(StandardCharsets.UTF_8))
-                .put(lines)
-                .array();
+        return CheckedText.encode(new String(toBytes(), StandardCharsets.UTF_8)).array();
     }
 
     /** Returns the lines, sorted by key. */
