@@ -74,7 +74,7 @@ final class Handover implements Supervisor.Listener {
             condition = next;
             cause = switch (next) {
                 case HINDERED -> broker.stepAside().withdraw();
-                case FOLLOWING -> broker.stepAside().resign(replica -> true);
+                case FOLLOWING -> broker.stepAside().resign();
                 default -> null;
             };
             if (previous != null) {

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,11 +44,9 @@ final class StepAside {
     /** Represents a reason to step aside, until it ends. */
     final class Cause {
         private final Condition condition;
-        private final Predicate<TopicIdPartition> replicas;
 
-        private Cause(Condition condition, Predicate<TopicIdPartition> replicas) {
+        private Cause(Condition condition) {
             this.condition = condition;
-            this.replicas = replicas;
         }
 
         /** Lets the replicas return as soon as they are in sync. */
@@ -77,12 +74,12 @@ final class StepAside {
 
     /** Gives up all roles wherever another replica can lead, and stops fetching. For a disk or thread that hangs. */
     Cause withdraw() {
-        return begin(new Cause(Condition.HINDERED, id -> true));
+        return begin(new Cause(Condition.HINDERED));
     }
 
-    /** Gives up the leadership of replicas wherever another one can lead. They follow and may be in sync meanwhile. */
-    Cause resign(Predicate<TopicIdPartition> replicas) {
-        return begin(new Cause(Condition.FOLLOWING, replicas));
+    /** Gives up the leadership wherever another replica can lead. The replicas follow and may be in sync meanwhile. */
+    Cause resign() {
+        return begin(new Cause(Condition.FOLLOWING));
     }
 
     private Cause begin(Cause cause) {
@@ -93,14 +90,13 @@ final class StepAside {
 
     /** Returns whether a follower must not fetch. Takes no lock. */
     boolean isPaused(Partition follower) {
-        return follower.log().damage().isDamaged() || (!causes.isEmpty() && byCauses(follower) == Condition.HINDERED);
+        return follower.log().damage().isDamaged() || (!causes.isEmpty() && byCauses() == Condition.HINDERED);
     }
 
-    private Condition byCauses(Partition replica) {
+    private Condition byCauses() {
         Condition worst = Condition.SOUND;
         for (Cause each : causes) {
-            if (each.condition.compareTo(worst) > 0
-                    && each.replicas.test(replica.log().id())) {
+            if (each.condition.compareTo(worst) > 0) {
                 worst = each.condition;
             }
         }
@@ -175,7 +171,7 @@ final class StepAside {
     private Condition conditionOf(Partition replica, AsideRules rules) {
         LogDamage damage = replica.log().damage();
         if (!damage.isIncomplete()) {
-            return damage.isDamaged() ? Condition.HINDERED : byCauses(replica);
+            return damage.isDamaged() ? Condition.HINDERED : byCauses();
         }
         Copy copy = copies.computeIfAbsent(replica.log(), log -> new Copy());
         if (copy.isLeaving && !rules.isInSync()) {

@@ -84,7 +84,7 @@ public final class SimulatedReplication {
 
     /** Gives up all roles, or only the leaderships, until the result is run. */
     public Runnable stepAside(boolean keepsFollowing) {
-        return (keepsFollowing ? stepAside.resign(id -> true) : stepAside.withdraw())::end;
+        return (keepsFollowing ? stepAside.resign() : stepAside.withdraw())::end;
     }
 
     public ClockReading readClocks() {
