@@ -192,9 +192,11 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
     }
 
     private @Nullable CleanablePart partOf(Partition partition, LogCleaner cleaner, long nowMs) {
+        int truncations = partition.log().truncator().count();
         try {
             return cleaner.cleanablePart(partition.log(), partition.lastStableOffset(), nowMs);
         } catch (IOException e) {
+            partition.log().onReadFailed(e, truncations);
             handleFailure(partition, e);
             return null;
         }

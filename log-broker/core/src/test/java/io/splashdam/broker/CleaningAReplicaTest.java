@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.TopicConfig;
+import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.log.directory.LogFixture;
 import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.record.BatchBuilder;
@@ -55,6 +59,30 @@ class CleaningAReplicaTest {
 
             assertThat(cleaner.cleanDirtiest()).isTrue();
         }
+    }
+
+    @Test
+    void damageThatHidesTheAgeOfASegmentIsReportedForARepair() throws IOException {
+        BrokerConfig config = BrokerConfig.defaults();
+        var settings =
+                Map.of("cleanup.policy", "compact", "internal.segment.bytes", "200", "min.compaction.lag.ms", "1");
+        LogConfig logConfig = TopicConfig.of(config, settings).toLogConfig();
+        var disk = new MemoryDisk();
+        LogFixture first = new LogFixture(disk, logConfig);
+        for (int i = 0; i < 10; i++) {
+            append(first.log);
+        }
+        first.directory.close();
+        LogFiles.writeAt(disk, first.log.segments().all()[0].file().path(), 0, ByteBuffer.allocate(140), false);
+        LogFixture node = new LogFixture(disk, logConfig);
+        Partitions partitions = new Partitions();
+        partitions.put(Partition.follower(node.log, 0, new Watermarks.Committed(10, 10)));
+        Ring ring = InlineRing.immediate(node.directory, RingLimits.of(64, 1 << 20), clock);
+        var expiry = new ExpiryClock(clock, clock::millis, true);
+
+        new LogCleanerThread(node.directory, partitions, ring, expiry, config.cleaning()).cleanDirtiest();
+
+        assertThat(node.log.damage().isDamaged()).isTrue();
     }
 
     private void append(PartitionLog log) throws IOException {
