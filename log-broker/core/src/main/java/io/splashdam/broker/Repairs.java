@@ -56,7 +56,8 @@ final class Repairs {
                 .keySet()
                 .removeIf(each -> each.isDeleted() || each.damage().isSound());
         for (Partition each : replicas) {
-            if (!each.log().damage().isSound() && !each.log().isFailed() && !directory.isFailed()) {
+            LogDamage damage = each.log().damage();
+            if ((!damage.isSound() || !damage.isStored()) && !each.log().isFailed() && !directory.isFailed()) {
                 try {
                     advance(each, cuts);
                 } catch (IOException e) {

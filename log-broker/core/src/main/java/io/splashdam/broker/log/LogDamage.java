@@ -40,7 +40,7 @@ public final class LogDamage {
     private final Object fileLock = new Object();
 
     private volatile State state;
-    private State stored;
+    private volatile State stored;
 
     /** @param cutOffset the new end of the log while its segments are being set aside */
     private record State(boolean isIncomplete, long offset, long cutOffset, String reason) {}
@@ -185,6 +185,11 @@ public final class LogDamage {
         if (state.offset < offset && !state.isIncomplete) {
             state = SOUND;
         }
+    }
+
+    /** Returns whether the file is up to date. */
+    public boolean isStored() {
+        return state.equals(stored);
     }
 
     /** Writes or deletes the file if it is outdated. */

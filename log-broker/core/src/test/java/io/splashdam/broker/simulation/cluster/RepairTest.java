@@ -100,6 +100,21 @@ class RepairTest {
     }
 
     @Test
+    void damageInDeletedSegmentsIsForgottenForGood() {
+        Script script = written(List.of(1), 1, Map.of());
+        damageOf(script, 1).report(0, "test");
+        script.cluster.time.runFor(1_000);
+        script.deleteRecordsBelow(4);
+        damageOf(script, 1).forgetBelow(4);
+        script.cluster.time.runFor(1_000);
+
+        script.fail(1, Machine.Failure.KILL);
+        script.start(1);
+
+        assertThat(damageOf(script, 1).isSound()).isTrue();
+    }
+
+    @Test
     void hinderedLeaderStaysUntilAnotherReplicaCanTakeOver() throws IOException {
         Script script = written(List.of(1, 2), 1, Map.of());
         script.fail(2, Machine.Failure.KILL);
