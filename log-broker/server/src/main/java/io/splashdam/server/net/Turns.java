@@ -45,7 +45,7 @@ public final class Turns {
         });
     }
 
-    /** Runs a task on the event loop, before those that wait for a turn. It counts as work of the client. Thread-safe. */
+    /** Runs a task on the event loop, before those that wait for a turn. It counts as the client's. Thread-safe. */
     public void executeFirst(Runnable task) {
         connection.execute(() -> run(task));
     }
