@@ -58,9 +58,9 @@ class HugeRequestsIT {
 
     @Test
     void fetchSessionsKeepOnlyAPartOfTheHeap() throws IOException {
-        assertThat(ask(fetchWithNewSession(7_000)).getInt(SESSION_ID_POSITION)).isNotZero();
+        assertThat(ask(fetchWithNewSession(4_000)).getInt(SESSION_ID_POSITION)).isNotZero();
 
-        assertThat(ask(fetchWithNewSession(7_000)).getInt(SESSION_ID_POSITION)).isZero();
+        assertThat(ask(fetchWithNewSession(4_000)).getInt(SESSION_ID_POSITION)).isZero();
     }
 
     private static ByteBuffer fetchWithNewSession(int partitions) {
