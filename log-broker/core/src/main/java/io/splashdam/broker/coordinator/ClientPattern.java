@@ -23,8 +23,6 @@ public final class ClientPattern {
 
     private static final int STEPS_TO_COMPILE_AN_INSTRUCTION = 100;
 
-    private static final Pattern LIST_OF_NAMES = Pattern.compile("\\^?(\\((\\?:)?)?[\\w.\\\\|-]*\\)?\\$?");
-
     private ClientPattern() {}
 
     /** Returns why an expression is not accepted, or null if it is. */
@@ -51,10 +49,8 @@ public final class ClientPattern {
         long chars = names.stream().mapToLong(name -> name.length() + 1).sum();
         long steps = 0;
         for (String regex : regexes) {
-            long size = PatternShape.sizeOf(regex);
-            // Each instruction runs at most once for a character. In a list of names, it runs once for a name.
-            boolean isList = size > ORDINARY_SIZE && LIST_OF_NAMES.matches(regex);
-            steps += size * (STEPS_TO_COMPILE_AN_INSTRUCTION + (isList ? names.size() : chars));
+            steps += PatternShape.sizeOf(regex) * STEPS_TO_COMPILE_AN_INSTRUCTION
+                    + PatternShape.stepsOf(regex, names.size(), chars);
             if (steps > Math.min(MAX_STEPS, MAX_EXTRA_STEPS + ORDINARY_SIZE * chars)) {
                 return false;
             }

@@ -25,6 +25,10 @@ final class PatternShape {
     private static final Pattern COUNTS = Pattern.compile("\\{(\\d{1,9})(,(\\d{1,9})?)?}");
     private static final Pattern NAMED_CLASS = Pattern.compile("\\[:\\^?[a-z]+:]");
 
+    /** The tokens that are certain to match exactly one character. */
+    private static final Pattern ONE_CHARACTER = Pattern.compile("(?s)\\[.*|\\\\[\\p{Punct}dDsSwW]|\\p{ASCII}");
+
+    private final PatternPositions positions = new PatternPositions();
     private final String regex;
     private final int operatorSize;
 
@@ -52,6 +56,15 @@ final class PatternShape {
     /** Returns an upper bound of the number of instructions of the compiled expression. */
     static long sizeOf(String regex) {
         return new PatternShape(regex, 2).size;
+    }
+
+    /** Returns an upper bound of the steps of matching against {@code names} names with {@code chars} characters. */
+    static long stepsOf(String regex, long names, long chars) {
+        var shape = new PatternShape(regex, 2);
+        PatternPositions.Bounded bounded = shape.positions.bounded();
+        // The matcher reads each name to its end, and searches it for the prefix, which is much faster than a step.
+        long stepsPerChar = shape.size - bounded.size() + 2 + shape.positions.prefixLength() / 16;
+        return Math.min(shape.size * chars, bounded.runs() * names + stepsPerChar * chars);
     }
 
     /** Returns why the expression must not be compiled, or null. */
@@ -84,6 +97,7 @@ final class PatternShape {
         Matcher counts = next == '{' ? skip(COUNTS) : null;
         if (counts != null) {
             repeat(Long.parseLong(counts.group(counts.group(3) == null ? 1 : 3)), counts.group(2) != null);
+            positions.repeatOperand();
         } else if (next == '(') {
             openGroup();
         } else if (regex.startsWith("\\Q", position)) {
@@ -92,17 +106,36 @@ final class PatternShape {
             position++;
             size += 2 * operatorSize;
             operandSize = size - groupStarts.pop();
+            positions.closeGroup();
         } else if ("|?*+".indexOf(next) >= 0) {
             position++;
             repeat(1, true);
-        } else {
-            if (next == '[') {
-                skipClass();
+            if (next == '|') {
+                positions.beginAlternative(operatorSize);
             } else {
-                skipCharacter();
+                positions.repeatOperand();
             }
-            size++;
-            operandSize = 1;
+        } else {
+            readOperand(next);
+        }
+    }
+
+    private void readOperand(char first) {
+        int start = position;
+        if (first == '[') {
+            skipClass();
+        } else {
+            skipCharacter();
+        }
+        size++;
+        operandSize = 1;
+        if (ONE_CHARACTER
+                .matcher(regex)
+                .region(start, Math.min(position, regex.length()))
+                .matches()) {
+            positions.advance(first == '^' || first == '$' ? 0 : 1);
+        } else {
+            positions.advanceAnywhere();
         }
     }
 
@@ -122,12 +155,14 @@ final class PatternShape {
         // Flags alone are not an operand: a count after them repeats what precedes them.
         if (flags == null || flags.group(2).equals(":")) {
             groupStarts.push(size);
+            positions.openGroup();
         }
     }
 
     private void readQuotation() {
         int end = regex.indexOf("\\E", position + 2);
         int chars = (end < 0 ? regex.length() : end) - position - 2;
+        regex.substring(position + 2, position + 2 + chars).codePoints().forEach(each -> positions.advance(1));
         position += chars + 4;
         size += chars;
         operandSize = chars > 0 ? 1 : operandSize;

@@ -85,6 +85,41 @@ class ClientPatternTest {
     }
 
     @Test
+    void manyPrefixesAreAffordable() {
+        List<String> names = Collections.nCopies(5_000, "a".repeat(40));
+        List<String> prefixes = IntStream.range(0, 50)
+                .mapToObj(i -> "team-" + i + "\\.orders\\.")
+                .toList();
+        String any = String.join("|", prefixes);
+
+        for (String regex : List.of("^(" + any + ").*", "(dev|prod)-(" + any + ")\\w+", any.replace("|", ".*|"))) {
+            assertThat(ClientPattern.isAffordable(List.of(regex), names))
+                    .as(regex)
+                    .isTrue();
+        }
+        assertThat(ClientPattern.isAffordable(
+                        prefixes.stream().map(each -> each + ".*").toList(), names))
+                .isTrue();
+    }
+
+    @Test
+    void whatCanRunAtManyPositionsIsNotTakenForAPrefix() {
+        List<String> names = Collections.nCopies(5_000, "a".repeat(200));
+        String wide = "a|".repeat(400) + "a";
+
+        for (String start : List.of(".*", "(a*|b)", "a{0,99}", "(^|a)".repeat(40), "(\\B|a)".repeat(40))) {
+            assertThat(ClientPattern.isAffordable(List.of(start + "(" + wide + ")"), names))
+                    .as(start)
+                    .isFalse();
+        }
+        for (String end : List.of("*", "(?s)+", "\\Q\\E*")) {
+            assertThat(ClientPattern.isAffordable(List.of("(" + wide + ")" + end), names))
+                    .as(end)
+                    .isFalse();
+        }
+    }
+
+    @Test
     void matchingIsBoundedByTheNames() {
         List<String> names = Collections.nCopies(5_000, "a".repeat(100));
         String wide = "(.*a){600}";
