@@ -313,15 +313,14 @@ public final class ApiRouter implements FrameHandler {
         ClientSession session = ClientSession.of(connection, listener, authorizer, quotas);
         DecodedRequest decodedRequest = decoder.decode(frame);
         if (decodedRequest instanceof DecodedRequest.Produce toProduce) {
+            PendingResponse pending = connection.expectResponseOrPostpone(frame, toProduce.heapBytes());
+            if (pending == null) {
+                return RequestThrottle.NONE;
+            }
             RequestContext requestContext = session.begin(toProduce.header(), false, watch);
             requestContext.throttle().chargeProduce(bytes);
             produce.handle(
-                    connection,
-                    connection.expectResponse(),
-                    frame,
-                    toProduce,
-                    requestContext,
-                    watch.begin(toProduce.header(), connection));
+                    connection, pending, frame, toProduce, requestContext, watch.begin(toProduce.header(), connection));
             return requestContext.throttle();
         }
         frame.release();

@@ -92,10 +92,6 @@ final class Produce {
             DecodedRequest.Produce decoded,
             RequestContext requestContext,
             RequestTimer.TimedRequest timedRequest) {
-        if (!pendingResponse.holdOrClose(decoded.heapBytes())) {
-            frame.release();
-            return;
-        }
         ProduceRequest request = decoded.request();
         ProduceResponse response = new ProduceResponse(request);
         int throttleMs = requestContext.throttle().throttleMs();

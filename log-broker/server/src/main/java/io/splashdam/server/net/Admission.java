@@ -24,6 +24,10 @@ final class Admission {
     private final Runnable onMemory;
     private volatile ClientShare share;
     private boolean isWaiting;
+
+    /** Whether the next frame was decoded before, and put back for lack of heap. */
+    private boolean isPostponed;
+
     private int readAheadBytes;
     private final Standstill frame = new Standstill();
     private final Standstill responses = new Standstill();
@@ -81,8 +85,33 @@ final class Admission {
         } else if (!isWaiting && !share.responses().hasRoom()) {
             isWaiting = true;
             share.responses().await(0, onMemory);
+        } else if (!isWaiting && isPostponed && !share.heap().hasSpareRoom(0)) {
+            awaitHeap();
         }
         return !isWaiting;
+    }
+
+    /**
+     * Returns whether the current frame may take this much heap. Otherwise begins to wait. The last room goes to frames
+     * that have waited, so that busy connections cannot starve them.
+     */
+    boolean admitHeap(long bytes) {
+        isPostponed = !isPostponed
+                && bytes > PendingResponse.SMALL_BYTES
+                && !share.heap().hasSpareRoom(bytes);
+        if (isPostponed) {
+            awaitHeap();
+        }
+        return !isPostponed;
+    }
+
+    private void awaitHeap() {
+        isWaiting = true;
+        share.heap().awaitSpareRoom(onMemory);
+    }
+
+    boolean isPostponed() {
+        return isPostponed;
     }
 
     void awaitFrameMemory(int bytes) {
@@ -108,6 +137,7 @@ final class Admission {
     void leave() {
         share.requests().stopWaiting(onMemory);
         share.responses().stopWaiting(onMemory);
+        share.heap().stopWaiting(onMemory);
         countReadAhead(0);
         limits.leave(share);
     }

@@ -115,6 +115,21 @@ public final class Connection {
     }
 
     /**
+     * Works like {@link #expectResponse}, and counts heap for the request. If the client has none to spare, returns
+     * null and takes the frame back. The connection then waits, and the handler receives the frame again.
+     */
+    public @Nullable PendingResponse expectResponseOrPostpone(Frame frame, long heapBytes) {
+        if (!admission.admitHeap(heapBytes)) {
+            assembler.putBack(frame.bytes());
+            currentFrameBytes = -1;
+            return null;
+        }
+        PendingResponse response = expectResponse();
+        response.hold(heapBytes);
+        return response;
+    }
+
+    /**
      * Stops reading from this connection. Frames that were received already are not processed either. Calls nest:
      * reading continues after as many calls of {@link #resume}.
      */
@@ -261,6 +276,10 @@ public final class Connection {
             close("it does not read the responses to its handshake");
         }
         advance();
+    }
+
+    boolean isWaitingForHeap() {
+        return admission.isPostponed();
     }
 
     void closed() {

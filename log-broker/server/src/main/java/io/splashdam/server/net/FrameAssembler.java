@@ -129,6 +129,13 @@ final class FrameAssembler {
         return fillFrame();
     }
 
+    /** Takes back the frame that {@link #next} has just returned, with its reservation, to return it again. */
+    void putBack(ByteBuf whole) {
+        frame = whole.readerIndex(0);
+        length = whole.writerIndex();
+        reservedBytes = length;
+    }
+
     /** Returns why no further frame can come from this connection, or null. */
     @Nullable
     String violation() {

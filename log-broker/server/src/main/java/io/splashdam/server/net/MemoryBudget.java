@@ -47,6 +47,9 @@ final class MemoryBudget {
         /** The smallest number of bytes that one of {@link #waiting} needs. */
         private volatile int wantedBytes;
 
+        /** Whether {@link #waiting} need {@link #hasSpareRoom} instead. An account is awaited in only one way. */
+        private volatile boolean wantsSpareRoom;
+
         /** Reserves {@code bytes} if they are available. If nothing is reserved at all, any size is accepted. */
         boolean tryReserve(int bytes) {
             while (true) {
@@ -84,6 +87,13 @@ final class MemoryBudget {
             return fits(totalBytes.get(), 0);
         }
 
+        /** Returns whether {@code bytes} more would leave the client its part for small reservations. */
+        boolean hasSpareRoom(long bytes) {
+            long held = heldBytes.get();
+            long available = limitBytes - (totalBytes.get() - held);
+            return held + bytes <= Math.max(SMALL_BYTES, available - available / 8);
+        }
+
         /** Returns whether the client holds more than this fraction of the whole limit. */
         boolean holdsMoreThan(double fraction) {
             return heldBytes.get() > fraction * limitBytes;
@@ -108,6 +118,12 @@ final class MemoryBudget {
             retryIfFitting();
         }
 
+        /** Runs {@code retry} as {@link #await} does, when the client may have any spare room. */
+        void awaitSpareRoom(Runnable retry) {
+            wantsSpareRoom = true;
+            await(0, retry);
+        }
+
         synchronized void stopWaiting(Runnable retry) {
             waiting.remove(retry);
             if (waiting.isEmpty()) {
@@ -116,7 +132,7 @@ final class MemoryBudget {
         }
 
         private void retryIfFitting() {
-            if (fits(totalBytes.get(), wantedBytes)) {
+            if (wantsSpareRoom ? hasSpareRoom(0) : fits(totalBytes.get(), wantedBytes)) {
                 takeWaiting().forEach(Runnable::run);
             }
         }

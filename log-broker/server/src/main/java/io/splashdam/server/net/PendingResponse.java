@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PendingResponse {
     /** What a request or a response may take even if its client has used up its share. */
-    private static final int SMALL_BYTES = 16 << 10;
+    static final int SMALL_BYTES = 16 << 10;
 
     private static final VarHandle PAYLOAD;
 
@@ -53,12 +53,16 @@ public final class PendingResponse {
         if (heapBytes + bytes > SMALL_BYTES && !share.heap().hasRoom()) {
             return false;
         }
+        hold(bytes);
+        return true;
+    }
+
+    void hold(long bytes) {
         // Nothing would release the bytes if the connection has closed.
         if (payload == null) {
             heapBytes += bytes;
             share.heap().add(bytes);
         }
-        return true;
     }
 
     /** Counts heap as {@link #tryHold} does, for a request that need not wait. It leaves room for those that must. */

@@ -27,6 +27,7 @@ final class TurnQueue {
     private final long[] workCount = WORK_COUNT.get();
     private final EventLoop loop;
     private final Set<Turns> waiting = new LinkedHashSet<>();
+    private int outsideCount;
     private long usedNs;
     private boolean isNextTurnScheduled;
 
@@ -39,7 +40,17 @@ final class TurnQueue {
     }
 
     int size() {
-        return waiting.size();
+        return waiting.size() + outsideCount;
+    }
+
+    /** Runs {@code next} after a delay. Until then, its connection counts for {@link #size}, but gets no turn. */
+    void waitOutside(Runnable next, long delayMs) {
+        outsideCount++;
+        Runnable end = () -> {
+            outsideCount--;
+            next.run();
+        };
+        var unused = loop.schedule(end, delayMs, TimeUnit.MILLISECONDS);
     }
 
     void charge(long workNs) {

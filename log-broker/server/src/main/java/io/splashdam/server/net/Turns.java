@@ -18,12 +18,18 @@ public final class Turns {
     /** How much work is still done for a connection that has closed. */
     private static final long MAX_WORK_AFTER_CLOSE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A connection that has closed waits for heap for this many checks in all. */
+    private static final int MAX_HEAP_CHECKS = 100;
+
+    private static final long HEAP_CHECK_MS = 100;
+
     private final Connection connection;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>(1);
     private TurnQueue queue;
     private int depth;
     private long startNs;
     private long workAfterCloseNs;
+    private int heapChecks;
     private boolean isCancelled;
 
     /** Ends a connection whose socket has closed, when there are no more tasks. */
@@ -115,11 +121,15 @@ public final class Turns {
         }
     }
 
-    /** Runs {@code ending} after the waiting tasks, or at once if they would take too much memory or time. */
+    /** Runs {@code ending} after the waiting tasks and frames, or at once if they need too much memory or time. */
     void afterTasks(Runnable ending) {
         boolean isTooMuch = queue.size() > MAX_CLOSED_WAITING || workAfterCloseNs > MAX_WORK_AFTER_CLOSE_NS;
-        if (tasks.isEmpty() || isTooMuch || !connection.mayFinishWork()) {
+        boolean needsHeap = connection.isWaitingForHeap() && heapChecks < MAX_HEAP_CHECKS;
+        if ((tasks.isEmpty() && !needsHeap) || isTooMuch || !connection.mayFinishWork()) {
             ending.run();
+        } else if (tasks.isEmpty()) {
+            heapChecks++;
+            queue.waitOutside(() -> afterTasks(ending), HEAP_CHECK_MS);
         } else {
             last = ending;
         }

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 class ClientShareTest {
     private static final int MIB = 1 << 20;
     private static final byte[] WORK = {'w'};
+    private static final byte[] PRODUCE = {'p'};
     private static final byte[] LARGE = {'l'};
     private static final ListenerSettings SETTINGS = new ListenerSettings(
             1,
@@ -41,6 +43,8 @@ class ClientShareTest {
 
     private final SharedLimits limits = new SharedLimits(SETTINGS, 4 * MIB);
     private final AtomicInteger worked = new AtomicInteger();
+    private final AtomicInteger postponed = new AtomicInteger();
+    private final List<Integer> written = new CopyOnWriteArrayList<>();
     private final SocketListener listener = SocketListener.start("127.0.0.1", 0, SETTINGS, limits, new Handler());
     private final List<Frames> peers = new ArrayList<>();
 
@@ -112,6 +116,42 @@ class ClientShareTest {
     }
 
     @Test
+    void writesWaitForHeapAndKeepTheirOrder() throws IOException {
+        Frames holder = fillHeap();
+        Frames producer = connect('a').send(PRODUCE, Arrays.copyOf(PRODUCE, MIB), PRODUCE);
+        await().pollInterval(Duration.ofMillis(5)).until(() -> postponed.get() == 1);
+        connect('b').send(PRODUCE).receive();
+        connect('a').send(new byte[] {'c'}).receive();
+        assertThat(written).containsExactly(1);
+
+        holder.close();
+
+        for (int i = 0; i < 3; i++) {
+            producer.receive();
+        }
+        assertThat(written).containsExactly(1, 1, MIB, 1);
+    }
+
+    @Test
+    void writesThatWaitForHeapAreNotLostIfTheClientCloses() throws IOException {
+        Frames holder = fillHeap();
+        Frames producer = connect('a').send(PRODUCE, PRODUCE, PRODUCE);
+        await().pollInterval(Duration.ofMillis(5)).until(() -> postponed.get() == 1);
+
+        producer.socket().shutdownOutput();
+        connect('b').send(new byte[1]).receive();
+        holder.close();
+
+        await().pollInterval(Duration.ofMillis(5)).until(() -> written.size() == 3);
+    }
+
+    private Frames fillHeap() throws IOException {
+        Frames holder = connect('a').send(new byte[] {'h'});
+        await().pollInterval(Duration.ofMillis(5)).until(() -> worked.get() == 1);
+        return holder;
+    }
+
+    @Test
     void userCannotTakeAllConnections() throws IOException {
         for (int i = 0; i < 70; i++) {
             connect('e');
@@ -147,7 +187,10 @@ class ClientShareTest {
         @Override
         public void onFrame(Connection connection, Frame frame) {
             byte kind = frame.bytes().readByte();
-            if (kind == 'u') {
+            if (kind == PRODUCE[0]) {
+                produce(connection, frame);
+                return;
+            } else if (kind == 'u') {
                 connection.loggedIn("User:" + frame.bytes().readByte());
             } else if (kind == WORK[0]) {
                 for (long startNs = System.nanoTime(); System.nanoTime() - startNs < TurnQueue.TURN_NS; ) {
@@ -163,6 +206,10 @@ class ClientShareTest {
                 }
                 worked.incrementAndGet();
                 return;
+            } else if (kind == 'h') {
+                pending.hold(Runtime.getRuntime().maxMemory() / 5 * 9 / 10);
+                worked.incrementAndGet();
+                return;
             } else if (kind == 'c') {
                 pending.holdOrClose(MIB);
             }
@@ -170,6 +217,17 @@ class ClientShareTest {
             Payload payload = Payload.withHead(bytes);
             payload.head().writeZero(bytes);
             pending.send(payload);
+        }
+
+        private void produce(Connection connection, Frame frame) {
+            PendingResponse pending = connection.expectResponseOrPostpone(frame, MIB);
+            if (pending == null) {
+                postponed.incrementAndGet();
+                return;
+            }
+            written.add(frame.sizeBytes() + 1);
+            frame.release();
+            pending.send(Payload.withHead(0));
         }
 
         @Override
