@@ -8,6 +8,8 @@ import io.splashdam.broker.record.BatchDamage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
@@ -23,6 +25,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -203,6 +206,35 @@ class ProduceIT {
         assertThat(splashdam.client().endOffset(TOPIC, 0)).isEqualTo(2);
         assertThat(ask(request(ALL, topic(TOPIC, 0, idempotent(id, 5, value)))).errorCode())
                 .isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.code());
+    }
+
+    @Test
+    @Tag("soak")
+    void convertedBatchWithoutHeapIsNotOvertaken() {
+        splashdam.client().createTopicIfAbsent("plain", 1, Map.of("compression.type", "uncompressed"));
+        long id = splashdam.broker().controller().nextProducerId().join();
+        var large = new SimpleRecord(System.currentTimeMillis(), new byte[1_000_000]);
+        Compression zstd = Compression.zstd().build();
+        // These fill the heap, and are then refused for their id.
+        var filler = MemoryRecords.withIdempotentRecords(zstd, id + 1_000_000, (short) 0, 0, large);
+        List<PartitionProduceData> rows = new ArrayList<>(Collections.nCopies(
+                (int) (Runtime.getRuntime().maxMemory() / 5_000_000), new PartitionProduceData().setRecords(filler)));
+        rows.add(new PartitionProduceData()
+                .setRecords(MemoryRecords.withIdempotentRecords(zstd, id, (short) 0, 0, large)));
+
+        client.send(request(ALL, new TopicProduceData().setName("plain").setPartitionData(rows)), 9);
+        client.send(request(ALL, topic("plain", 0, idempotent(id, 1, new byte[1]))), 9);
+
+        var answers = client.receiveAny(ProduceResponseData.class, 9).responses();
+        assertThat(answers.iterator()
+                        .next()
+                        .partitionResponses()
+                        .get(rows.size() - 1)
+                        .errorCode())
+                .isEqualTo(Errors.REQUEST_TIMED_OUT.code());
+        boolean isClosed = client.isClosedByBroker();
+        assertThat(splashdam.client().endOffset("plain", 0)).isZero();
+        assertThat(isClosed).isTrue();
     }
 
     private static MemoryRecords idempotent(long producerId, int sequence, byte[] value) {

@@ -11,6 +11,7 @@ import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchCheck;
 import io.splashdam.broker.record.BatchCheckResult;
 import io.splashdam.broker.record.BatchRules;
+import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.Compression;
 import io.splashdam.broker.record.CompressionConversion;
 import io.splashdam.broker.ring.PartitionBatches;
@@ -185,6 +186,12 @@ final class Produce {
                 return valid;
             }
             response.fail(row, ErrorCode.REQUEST_TIMED_OUT, "Too many converted batches of this client are waiting.");
+            if (new BatchView()
+                    .wrap(valid.batches(), valid.batches().position())
+                    .hasProducerId()) {
+                // A partition accepts any sequence from a producer it does not know, so the next batch could overtake.
+                pending.connection().drain();
+            }
             return null;
         }
     }
