@@ -74,21 +74,21 @@ final class ClusterTables {
         status.offline().forEach(p -> states.put(p, "offline"));
         status.underMinInSync().forEach(p -> states.put(p, "under-min-isr"));
         status.underReplicated().forEach(p -> states.putIfAbsent(p, "under-replicated"));
-        List<PartitionState> all = List.copyOf(states.keySet());
         var table = new Table("TOPIC", "PARTITION", "STATE", "LEADER", "REPLICAS", "IN-SYNC", "ELIGIBLE");
-        for (PartitionState p : all.subList(0, Math.min(all.size(), MAX_PARTITION_ROWS))) {
+        for (var entry : states.entrySet().stream().limit(MAX_PARTITION_ROWS).toList()) {
+            PartitionState p = entry.getKey();
             table.row(
                     p.topic(),
                     p.partition(),
-                    states.get(p),
+                    entry.getValue(),
                     p.leader() < 0 ? "none" : p.leader(),
                     Words.ids(p.replicas()),
                     Words.ids(p.isr()),
                     Words.ids(p.elr()));
         }
         printTable(table);
-        if (all.size() > MAX_PARTITION_ROWS) {
-            out.println("and " + (all.size() - MAX_PARTITION_ROWS) + " more; -o json lists all");
+        if (states.size() > MAX_PARTITION_ROWS) {
+            out.println("and " + (states.size() - MAX_PARTITION_ROWS) + " more; -o json lists all");
         }
     }
 
