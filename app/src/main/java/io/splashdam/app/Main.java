@@ -1,8 +1,8 @@
 package io.splashdam.app;
 
-import org.slf4j.helpers.NOP_FallbackServiceProvider;
 import io.splashdam.shell.Terminal;
 import java.util.Set;
+import org.slf4j.helpers.NOP_FallbackServiceProvider;
 
 /** Provides the entry point of all commands. */
 public final class Main {

@@ -29,12 +29,20 @@ class CommandsAgainstBrokerIT {
 
     @Test
     void replicasCanBeAssigned() throws Exception {
-        assertThat(run("topics --create --topic placed --replica-assignment 1,1").out()).isEqualTo("created placed\n");
-        assertThat(run("topics --alter --topic placed --partitions 3 --replica-assignment 1,1,9").err()).contains("9");
+        assertThat(run("topics --create --topic placed --replica-assignment 1,1")
+                        .out())
+                .isEqualTo("created placed\n");
+        assertThat(run("topics --alter --topic placed --partitions 3 --replica-assignment 1,1,9")
+                        .err())
+                .contains("9");
         run("topics --alter --topic placed --partitions 3 --replica-assignment 1,1,1");
 
-        assertThat(json("topics --describe --topic placed -o json").at("/topics/0/partition_count").asInt()).isEqualTo(3);
-        assertThat(run("topics --create --topic other --replica-assignment 1:").err()).contains("'1:' is invalid");
+        assertThat(json("topics --describe --topic placed -o json")
+                        .at("/topics/0/partition_count")
+                        .asInt())
+                .isEqualTo(3);
+        assertThat(run("topics --create --topic other --replica-assignment 1:").err())
+                .contains("'1:' is invalid");
     }
 
     @Test

@@ -1,11 +1,5 @@
 package io.splashdam.app.cluster;
 
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import org.apache.kafka.common.TopicPartition;
 import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
 import io.splashdam.app.layout.ClusterReader;
 import io.splashdam.app.layout.PartitionState;
@@ -17,14 +11,20 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
@@ -57,7 +57,14 @@ final class ClusterAdmin {
         }
         try {
             return new Observation(
-                    id, brokers, quorum, partitions, cluster.reassignments(), cluster.throttledReplicas(), minInSync, stalled(basic));
+                    id,
+                    brokers,
+                    quorum,
+                    partitions,
+                    cluster.reassignments(),
+                    cluster.throttledReplicas(),
+                    minInSync,
+                    stalled(basic));
         } catch (CommandFailure deniedOrTimedOut) {
             return basic;
         }

@@ -1,14 +1,13 @@
 package io.splashdam.app.cluster;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
 import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
 import io.splashdam.app.layout.PartitionState;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Words;
 import java.io.PrintStream;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the state of a cluster as a summary, up to three tables, and advice. */

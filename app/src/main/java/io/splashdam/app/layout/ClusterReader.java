@@ -169,7 +169,9 @@ public final class ClusterReader {
     /** Returns {@code min.insync.replicas} by topic. */
     public Map<String, Integer> minInSyncReplicas(Collection<String> topics) {
         Map<String, Integer> minimums = new TreeMap<>();
-        configs(topics).forEach((topic, config) -> minimums.put(topic, Integer.valueOf(config.get("min.insync.replicas").value())));
+        configs(topics)
+                .forEach((topic, config) -> minimums.put(
+                        topic, Integer.valueOf(config.get("min.insync.replicas").value())));
         return minimums;
     }
 

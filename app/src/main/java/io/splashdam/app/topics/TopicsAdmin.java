@@ -1,7 +1,5 @@
 package io.splashdam.app.topics;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import io.splashdam.app.topics.DescribedTopic.DescribedPartition;
 import io.splashdam.shell.KafkaFailures;
 import java.util.Collection;
@@ -10,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -64,7 +64,9 @@ final class TopicsAdmin {
             Map<String, String> configs) {
         NewTopic created = replicas.isEmpty()
                 ? new NewTopic(topic, Optional.ofNullable(partitions), Optional.ofNullable(replicationFactor))
-                : new NewTopic(topic, IntStream.range(0, replicas.size()).boxed().collect(Collectors.toMap(i -> i, replicas::get)));
+                : new NewTopic(
+                        topic,
+                        IntStream.range(0, replicas.size()).boxed().collect(Collectors.toMap(i -> i, replicas::get)));
         created.configs(configs);
         KafkaFailures.await(admin.createTopics(List.of(created)).all(), "creating topic '" + topic + "'", bootstrap);
     }
@@ -74,7 +76,8 @@ final class TopicsAdmin {
         NewPartitions added = NewPartitions.increaseTo(partitions);
         if (!replicas.isEmpty()) {
             int existing = describe(List.of(topic)).get(0).partitionCount();
-            added = NewPartitions.increaseTo(partitions, replicas.stream().skip(existing).toList());
+            added = NewPartitions.increaseTo(
+                    partitions, replicas.stream().skip(existing).toList());
         }
         var increase = Map.of(topic, added);
         KafkaFailures.await(admin.createPartitions(increase).all(), "adding partitions to '" + topic + "'", bootstrap);

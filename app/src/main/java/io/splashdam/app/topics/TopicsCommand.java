@@ -1,6 +1,5 @@
 package io.splashdam.app.topics;
 
-import java.util.stream.Stream;
 import io.splashdam.app.topics.DescribedTopic.DescribedPartition;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;

@@ -2,16 +2,16 @@ package io.splashdam.app.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
-import java.util.HashSet;
 import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
 import io.splashdam.app.layout.PartitionState;
 import io.splashdam.app.layout.Reassignment;
 import io.splashdam.app.layout.ThrottledReplicas;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -91,7 +91,8 @@ class AdvisorTest {
                 .toList();
         var quorum = new QuorumStatus(QuorumStatus.AVAILABLE, 1, 1, 1, members);
         var partition = new PartitionState("t", 0, leader, replicas, isr, List.of());
-        return ClusterStatus.of(new Observation("id", brokers, quorum, List.of(partition), running, throttles, minInSync, stalled));
+        return ClusterStatus.of(
+                new Observation("id", brokers, quorum, List.of(partition), running, throttles, minInSync, stalled));
     }
 
     private static BrokerRow online(int id, long leaders, long bytes) {

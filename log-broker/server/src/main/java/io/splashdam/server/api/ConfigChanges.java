@@ -80,7 +80,9 @@ record ConfigChanges(Topics topics, BrokerConfigChanges brokers, GroupConfigChan
 
     private static CompletableFuture<Outcome> loggerOutcome(@Nullable String problem) {
         return CompletableFuture.completedFuture(
-                problem == null ? new Outcome(ErrorCode.NONE, "", null) : new Outcome(ErrorCode.INVALID_REQUEST, problem, null));
+                problem == null
+                        ? new Outcome(ErrorCode.NONE, "", null)
+                        : new Outcome(ErrorCode.INVALID_REQUEST, problem, null));
     }
 
     private static @Nullable Result check(byte type, String name, Permissions permissions) {

@@ -1,21 +1,21 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.config.ConfigChange;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 import io.splashdam.broker.config.ConfigDescription;
 import io.splashdam.broker.config.ConfigDescription.Synonym;
 import io.splashdam.broker.config.ConfigSource;
 import io.splashdam.broker.config.ConfigType;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Describes and changes the levels of the broker's loggers (KIP-412). A change lasts until the process ends. */
 final class Loggers {

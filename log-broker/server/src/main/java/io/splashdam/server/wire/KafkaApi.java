@@ -1,6 +1,5 @@
 package io.splashdam.server.wire;
 
-import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import java.util.Locale;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -8,6 +7,7 @@ import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
@@ -187,7 +187,8 @@ enum KafkaApi {
     /** Returns whether the API is only served by the brokers of a cluster. */
     boolean requiresCluster() {
         return switch (this) {
-            case ALTER_REPLICA_LOG_DIRS, UNREGISTER_BROKER, ADD_RAFT_VOTER, REMOVE_RAFT_VOTER, UNREGISTER_CONTROLLER -> true;
+            case ALTER_REPLICA_LOG_DIRS, UNREGISTER_BROKER, ADD_RAFT_VOTER, REMOVE_RAFT_VOTER, UNREGISTER_CONTROLLER ->
+                true;
             default -> false;
         };
     }

@@ -110,7 +110,10 @@ public final class ChangeCheck {
             }
         }
         // Compares the fields, because the first call of a record's equals makes the JVM generate classes.
-        changed.entrySet().removeIf(each -> each.getValue().fields().equals(stored.definition(each.getKey()).fields()));
+        changed.entrySet()
+                .removeIf(each -> each.getValue()
+                        .fields()
+                        .equals(stored.definition(each.getKey()).fields()));
         // A repartition topic that is used again loses its mark.
         declared.repartitions().stream()
                 .map(names::storedName)

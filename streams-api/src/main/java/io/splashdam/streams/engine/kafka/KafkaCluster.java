@@ -526,7 +526,10 @@ public final class KafkaCluster implements LogClient {
                     Map<org.apache.kafka.common.TopicPartition, RecordsToDelete> old = new HashMap<>();
                     // -1 means that there is no such record here, but "all records" in a deletion.
                     found.forEach((each, at) -> old.put(each, RecordsToDelete.beforeOffset(Math.max(0, at.offset()))));
-                    return client.deleteRecords(old).all().whenComplete((done, failure) -> admin.logFailure("deleting expired records of " + old.keySet(), failure));
+                    return client.deleteRecords(old)
+                            .all()
+                            .whenComplete((done, failure) ->
+                                    admin.logFailure("deleting expired records of " + old.keySet(), failure));
                 }));
     }
 

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.topology.Profile;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -106,7 +106,8 @@ final class KafkaStreamsSettings extends SettingTable {
                 .means("With `exactly_once_v2`, outputs, state and offsets are committed together. With"
                         + " `at_least_once`, a crash can repeat records.");
         define("repartition.purge.interval.ms", Type.LONG, 30000L, atLeast(0))
-                .means("How often processed records are deleted from repartition topics, and expired windows from changelogs.");
+                .means(
+                        "How often processed records are deleted from repartition topics, and expired windows from changelogs.");
         define("rocksdb.config.setter", Type.CLASS, null)
                 .means("The `RocksDBConfigSetter` that changes the options of each store.");
         define(

@@ -1,8 +1,8 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.replication.IsrChannel;
 import java.util.List;
 import java.util.Map;

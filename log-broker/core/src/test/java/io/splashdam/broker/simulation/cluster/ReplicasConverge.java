@@ -51,7 +51,9 @@ final class ReplicasConverge {
             if (leader == null || state.replicas().contains(machine.id) == (replica == null)) {
                 return partition.id + " is on exactly the brokers " + state.replicas();
             }
-            if (replica != null && !replica.log().damage().isSound() && state.replicas().size() > 1) {
+            if (replica != null
+                    && !replica.log().damage().isSound()
+                    && state.replicas().size() > 1) {
                 return partition.id + " on broker " + machine.id + " is repaired";
             }
             if (replica != null
