@@ -93,7 +93,6 @@ public final class LogServices {
 
     /** Deletes a segment's files immediately. The caller must force the directory. */
     public void discard(Segment segment) throws IOException {
-        segment.file().closeWhenUnused();
         segment.deleteFiles();
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.broker.log.disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,10 @@ public final class PooledFile {
         boolean isNew = false;
         synchronized (this) {
             if (file == null) {
+                if (isCloseRequested && !pool.disk().exists(path)) {
+                    // A late reader must not create it again. Recovery would take the empty file for a segment.
+                    throw new NoSuchFileException(path);
+                }
                 file = pool.disk().open(path);
                 isNew = true;
             }
@@ -247,6 +252,15 @@ public final class PooledFile {
         }
         if (unused != null) {
             close(unused);
+        }
+    }
+
+    /** Deletes the file. Threads that have pinned it can continue to read it. */
+    public void delete() throws IOException {
+        closeWhenUnused();
+        synchronized (this) {
+            isDirty = false;
+            pool.disk().delete(path);
         }
     }
 

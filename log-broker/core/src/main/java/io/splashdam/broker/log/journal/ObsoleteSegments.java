@@ -97,7 +97,6 @@ final class ObsoleteSegments {
     void deleteWaiting(PartitionLog truncated) throws IOException {
         for (ObsoleteSegment each : waiting) {
             if (each.log == truncated) {
-                each.segment.file().closeWhenUnused();
                 each.segment.deleteFiles();
                 waiting.remove(each);
             }
@@ -107,7 +106,6 @@ final class ObsoleteSegments {
     /** Deletes the renamed segments without a delay. */
     void deleteAllRenamed() throws IOException {
         for (ObsoleteSegment next : renamed) {
-            next.segment.file().closeWhenUnused();
             next.segment.deleteFiles();
         }
     }

@@ -380,7 +380,7 @@ public final class Segment {
 
     /** Deletes the files. Threads that are reading the segment can continue, because they keep the log file open. */
     public synchronized void deleteFiles() throws IOException {
-        disk.delete(file.path());
+        file.delete();
         if (isReplaced) {
             // The other files now belong to the cleaned segment.
             return;

@@ -1,8 +1,10 @@
 package io.splashdam.broker.log.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -79,6 +81,17 @@ class OpenFilesTest {
 
         open(1, true);
         assertThat(pool.count()).isLessThanOrEqualTo(1_000);
+    }
+
+    /** An empty file with the name of a truncated segment would hide records after a restart. */
+    @Test
+    void aLateReaderDoesNotCreateADeletedFileAgain() throws IOException {
+        PooledFile file = open(1, true).get(0);
+        file.delete();
+
+        assertThatThrownBy(file::pin).isInstanceOf(NoSuchFileException.class);
+        file.force();
+        assertThat(pool.disk().list("logs")).isEmpty();
     }
 
     @Test
