@@ -50,10 +50,12 @@ final class StateChangeLog {
     void write(LogAdjustment done, ClusterImage image) {
         Partition closed = done.partition();
         long lost = done.kind() == LogAdjustment.Kind.TRUNCATE ? closed.highWatermark() - closed.endOffset() : 0;
+        boolean isCompacted = done.kind() == LogAdjustment.Kind.SET_ASIDE
+                && closed.log().damage().isOutdated();
         String details =
                 "leader.epoch=" + closed.leaderEpoch() + " from=" + closed.flushedEnd() + " to=" + closed.endOffset()
                         + " log.start=" + closed.startOffset() + (lost > 0 ? " lost.committed.offsets=" + lost : "")
-                        + (done.kind() == LogAdjustment.Kind.COPY_AGAIN ? " reason=compacted" : "");
+                        + (isCompacted ? " reason=compacted" : "");
         EventLine line = EventLine.of("replica.truncated").with("partition", closed);
         if (lost > 0) {
             log.warn("{} {}", line, details);

@@ -9,6 +9,7 @@ import io.splashdam.broker.follower.LeaderConnection.Records;
 import io.splashdam.broker.follower.LeaderConnection.Refused;
 import io.splashdam.broker.follower.LogAdjustment.Kind;
 import io.splashdam.broker.log.EpochEnd;
+import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.replication.ReplicationThrottle;
@@ -91,7 +92,7 @@ final class Follower {
         if (fetched instanceof Records records) {
             count(records);
             Action action = onRecords(records);
-            return fullCopy.isRunning(nowMs) ? whileCopying(action, records) : requireComplete(action, records);
+            return fullCopy.isRunning(nowMs) ? whileCopying(action, records) : requireComplete(action);
         }
         // A leader that cannot read its log has noted the request all the same.
         if (!fetched.equals(new Refused(ErrorCode.KAFKA_STORAGE_ERROR))) {
@@ -104,10 +105,24 @@ final class Follower {
             return onOutOfRange(range);
         }
         ErrorCode error = ((Refused) fetched).error();
-        return error == ErrorCode.KAFKA_STORAGE_ERROR
-                        && partition.log().damage().isIncomplete()
-                ? new UseAside()
-                : new Retry(error.name());
+        LogDamage damage = partition.log().damage();
+        if (error != ErrorCode.KAFKA_STORAGE_ERROR || !damage.isIncomplete()) {
+            return new Retry(error.name());
+        }
+        // With the records of an outdated log, the copy would only reach the same gap and start again.
+        return damage.isOutdated()
+                ? new Retry("the leader cannot read offset " + partition.flushedEnd() + ", and the *.aside files in "
+                        + partition.log().directory() + " may contain deleted keys or aborted records; they are kept,"
+                        + " see docs/repair.md")
+                : new UseAside();
+    }
+
+    /**
+     * Notes that batches are taken from the segments that were set aside. The leader may have removed their tombstones
+     * and markers long ago, so no record may be missing after them.
+     */
+    void onSalvaged() {
+        fullCopy.end();
     }
 
     private Action whileCopying(Action action, Records fetched) {
@@ -118,16 +133,18 @@ final class Follower {
     }
 
     /** Replaces an action that would pass over compacted records. Only committed records are compacted. */
-    private Action requireComplete(Action action, Records fetched) {
+    private Action requireComplete(Action action) {
         boolean isCompacted = action instanceof Append append
                 ? lacksRecords(append.records().batches())
                 : action instanceof Adjust adjust && adjust.adjustment().kind() == Kind.SKIP;
         if (!isCompacted) {
             return action;
         }
-        return partition.isInSync()
-                ? new Retry("the leader lacks records after offset " + partition.flushedEnd())
-                : adjust(Kind.COPY_AGAIN, fetched.logStartOffset(), 0);
+        if (!partition.isInSync()) {
+            // The replica stops fetching until its log has been set aside.
+            partition.log().damage().reportOutdated(partition.startOffset());
+        }
+        return new Retry("the leader lacks records after offset " + partition.flushedEnd());
     }
 
     private boolean lacksRecords(ByteBuffer batches) {

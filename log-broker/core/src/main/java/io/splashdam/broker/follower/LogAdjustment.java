@@ -20,8 +20,6 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
         TRUNCATE,
         /** All records are removed. */
         RESTART,
-        /** All records are removed, because the leader may have removed tombstones or markers for them (ADR 77). */
-        COPY_AGAIN,
         /** All records are kept, and a gap follows them. */
         SKIP,
         /** The segments from the first damaged one on are set aside. The offset is that of the damage. */
@@ -32,7 +30,7 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
     public LogCheckpoint.Truncation plan() throws IOException {
         return switch (kind) {
             case TRUNCATE -> partition.log().truncator().planTruncation(offset);
-            case RESTART, COPY_AGAIN -> partition.log().truncator().planRestart(offset);
+            case RESTART -> partition.log().truncator().planRestart(offset);
             case SKIP -> partition.log().truncator().planSkip(offset);
             case SET_ASIDE -> partition.log().truncator().planSetAside();
         };

@@ -248,6 +248,7 @@ public final class ReplicaFetcher {
     private synchronized void onSalvaged(Round current, Follower follower, ByteBuffer batches) {
         Partition partition = follower.partition();
         if (batches.hasRemaining() && !partition.isClosed()) {
+            follower.onSalvaged();
             append(current, follower, new Records(batches, partition.highWatermark(), partition.startOffset()));
         } else {
             delay(follower, "the leader cannot read offset " + partition.flushedEnd());

@@ -18,7 +18,10 @@ final class Salvage {
 
     private Salvage() {}
 
-    /** Returns batches that continue the log without a gap, or none. Blocks on the disk. */
+    /**
+     * Returns batches that continue the log without a gap, or none. A compacted batch counts as a gap, because it may
+     * lack the tombstone or marker for a record that was copied from the leader. Blocks on the disk.
+     */
     static ByteBuffer read(Partition follower) throws IOException {
         PartitionLog log = follower.log();
         long offset = follower.flushedEnd();
@@ -29,6 +32,7 @@ final class Salvage {
                 BatchView batch = aside.next(offset);
                 if (batch == null
                         || batch.baseOffset() != offset
+                        || batch.nextOffset() != offset + batch.count()
                         || batch.leaderEpoch() < epoch
                         || batch.leaderEpoch() > follower.leaderEpoch()) {
                     break;
@@ -36,10 +40,6 @@ final class Salvage {
                 found.writeBytes(batch.buffer().array());
                 offset = batch.nextOffset();
                 epoch = batch.leaderEpoch();
-                if (log.config().compact()) {
-                    // The leader may have compacted the following batches further.
-                    break;
-                }
             }
         }
         return ByteBuffer.wrap(found.toByteArray());

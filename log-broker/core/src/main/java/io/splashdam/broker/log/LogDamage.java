@@ -31,6 +31,7 @@ public final class LogDamage {
     private static final Logger log = LoggerFactory.getLogger(LogDamage.class);
     private static final Pattern FORMAT = Pattern.compile(
             "incomplete=(true|false)\ndamaged=(\\d{1,18}|none)\ncutting=(\\d{1,18}|none)\nreason=(.*)\n");
+    private static final String OUTDATED = "the leader has compacted records that this replica has not fetched";
     private static final State SOUND = new State(false, NONE, NONE, "");
 
     private final Disk disk;
@@ -81,6 +82,14 @@ public final class LogDamage {
             state = new State(state.isIncomplete, Math.max(0, offset), state.cutOffset, oneLine(reason));
             announce(offset, reason);
         }
+    }
+
+    /**
+     * Reports that the log may contain records whose tombstones or markers it will never get (ADR 77). It is repaired
+     * like one that is damaged from its start. No disk has failed, so there is no warning.
+     */
+    public synchronized void reportOutdated(long startOffset) {
+        state = new State(state.isIncomplete, Math.min(startOffset, state.offset), state.cutOffset, OUTDATED);
     }
 
     /**
@@ -138,6 +147,11 @@ public final class LogDamage {
     /** Returns whether the log may lack records that it has acknowledged. */
     public boolean isIncomplete() {
         return state.isIncomplete;
+    }
+
+    /** Returns whether the last report was {@link #reportOutdated}. */
+    public boolean isOutdated() {
+        return state.reason.equals(OUTDATED);
     }
 
     /** Returns the first offset that cannot be trusted, or {@link #NONE}. */

@@ -4,12 +4,8 @@ import static io.splashdam.broker.partition.AppendRule.ACKS_ALL;
 import static io.splashdam.broker.simulation.cluster.Machine.Failure.KILL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.record.BatchBuilder;
-import io.splashdam.broker.record.EndTransactionMarker;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -36,11 +32,11 @@ class AbsentReplicaTest {
 
     @Test
     void anAbortedRecordIsNotCommittedByALaterMarker() throws IOException {
-        writeInTransaction(0, "aborted");
+        script.writeInTransaction(0, "aborted");
         script.fail(3, KILL);
-        endTransaction(0, false);
-        writeInTransaction(1, "committed");
-        endTransaction(1, true);
+        script.endTransaction(0, false);
+        script.writeInTransaction(1, "committed");
+        script.endTransaction(1, true);
         compactRepeatedly();
 
         script.heal();
@@ -75,17 +71,6 @@ class AbsentReplicaTest {
         script.heal();
 
         assertThat(script.replica(3).log().truncator().count()).isZero();
-    }
-
-    private void writeInTransaction(int epoch, String key) {
-        BatchBuilder builder = new BatchBuilder().producer(7, (short) epoch, 0).transactional(true);
-        assertThat(script.write(AppendRule.VERIFIED_V2, builder, key, new byte[1]))
-                .isEqualTo(ErrorCode.NONE);
-    }
-
-    private void endTransaction(int epoch, boolean isCommit) {
-        ByteBuffer marker = new EndTransactionMarker(isCommit, 0).toBatch(7, (short) (epoch + 1), 0);
-        assertThat(script.write(AppendRule.MARKER_V2, marker)).isEqualTo(ErrorCode.NONE);
     }
 
     private void compactRepeatedly() {

@@ -4,11 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.log.LogDamage;
-import io.splashdam.broker.log.disk.Disk;
-import io.splashdam.broker.log.disk.LogFiles;
-import io.splashdam.broker.log.segment.AsideFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,17 +23,11 @@ class RepairTest {
         return script.replica(broker).log().damage();
     }
 
-    private static List<String> asideFilesOf(Script script, int broker) throws IOException {
-        return AsideFiles.list(
-                script.cluster.machine(broker).disk(),
-                script.replica(broker).log().directory());
-    }
-
     private static void assertHeals(Script script) throws IOException {
         script.heal();
         for (int broker : script.partition.state().replicas()) {
             assertThat(script.keysOn(broker)).containsExactly(KEYS);
-            assertThat(asideFilesOf(script, broker)).isEmpty();
+            assertThat(script.asideFilesOn(broker)).isEmpty();
         }
     }
 
@@ -55,22 +45,14 @@ class RepairTest {
     void replicasWithDamageAtDifferentOffsetsRepairEachOther() throws IOException {
         for (String policy : List.of("delete", "compact")) {
             Script script = written(List.of(1, 2), 2, Map.of("cleanup.policy", policy));
-            flipLastBit(script, 1, 1);
-            flipLastBit(script, 2, 2);
+            script.damageFirstBatch(1, 1);
+            script.damageFirstBatch(2, 2);
             damageOf(script, 1)
                     .report(script.replica(1).log().segments().all()[1].baseOffset(), "test");
             script.cluster.await(
                     "broker 2 finds its damage", () -> !damageOf(script, 2).isSound());
             assertHeals(script);
         }
-    }
-
-    private static void flipLastBit(Script script, int broker, int segment) throws IOException {
-        Disk disk = script.cluster.machine(broker).disk();
-        String path =
-                script.replica(broker).log().segments().all()[segment].file().path();
-        ByteBuffer bytes = LogFiles.read(disk, path);
-        LogFiles.writeAt(disk, path, 0, bytes.put(bytes.limit() - 1, (byte) 1), true);
     }
 
     /** A leader that is closed in any other way than by an image would remain a coordinator. */
@@ -157,7 +139,7 @@ class RepairTest {
         script.cluster.time.runFor(2_000);
 
         assertThat(script.partition.state().leader()).isNegative();
-        assertThat(asideFilesOf(script, 1)).isNotEmpty();
+        assertThat(script.asideFilesOn(1)).isNotEmpty();
         assertHeals(script);
     }
 
@@ -177,7 +159,7 @@ class RepairTest {
             script.start(1);
 
             assertThat(script.replica(1).endOffset() == KEYS.length
-                            || !asideFilesOf(script, 1).isEmpty())
+                            || !script.asideFilesOn(1).isEmpty())
                     .isTrue();
             assertHeals(script);
         }

@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.segment.AsideFiles;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.EndTransactionMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -67,6 +72,16 @@ final class Script {
                 ServedProduce.serve(leader(), cluster.history, request).toCompletableFuture();
         cluster.await("the leader responds", response::isDone);
         return response.join();
+    }
+
+    void writeInTransaction(int epoch, String key) {
+        BatchBuilder builder = new BatchBuilder().producer(7, (short) epoch, 0).transactional(true);
+        assertThat(write(AppendRule.VERIFIED_V2, builder, key, new byte[1])).isEqualTo(ErrorCode.NONE);
+    }
+
+    void endTransaction(int epoch, boolean isCommit) {
+        ByteBuffer marker = new EndTransactionMarker(isCommit, 0).toBatch(7, (short) (epoch + 1), 0);
+        assertThat(write(AppendRule.MARKER_V2, marker)).isEqualTo(ErrorCode.NONE);
     }
 
     void deleteRecordsBelow(long offset) {
@@ -145,6 +160,19 @@ final class Script {
     @Nullable
     Partition replica(int broker) {
         return cluster.machine(broker).replica(partition.id);
+    }
+
+    /** Damages the records of the first batch of a segment, without telling the broker. */
+    void damageFirstBatch(int broker, int segment) throws IOException {
+        Disk disk = cluster.machine(broker).disk();
+        String path = replica(broker).log().segments().all()[segment].file().path();
+        ByteBuffer bytes = LogFiles.read(disk, path);
+        LogFiles.writeAt(disk, path, 0, bytes.put(new BatchView().wrap(bytes, 0).sizeBytes() - 1, (byte) 1), true);
+    }
+
+    List<String> asideFilesOn(int broker) throws IOException {
+        return AsideFiles.list(
+                cluster.machine(broker).disk(), replica(broker).log().directory());
     }
 
     /** Returns the keys of all records of a replica. */
