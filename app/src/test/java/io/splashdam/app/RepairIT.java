@@ -39,8 +39,8 @@ class RepairIT {
         }
     }
 
-    private static String read(Splashdam splashdam) {
-        try (var reader = splashdam.client().reader("orders", 0, 0)) {
+    private static String read(Splashdam splashdam, long offset) {
+        try (var reader = splashdam.client().reader("orders", 0, offset)) {
             return ISO_8859_1.decode(reader.poll(1_000, 0)).toString();
         }
     }
@@ -64,7 +64,8 @@ class RepairIT {
                 file.write('S');
             }
             await().pollInterval(Duration.ofMillis(10)).until(damage::isDamaged);
-            assertThatThrownBy(() -> read(splashdam)).hasMessageContaining("Damage in logs/orders-0/");
+            assertThat(read(splashdam, 0)).contains("first").doesNotContain("econd", "third");
+            assertThatThrownBy(() -> read(splashdam, 1)).hasMessageContaining("Damage in logs/orders-0/");
             assertThat(repair("").exitCode()).isEqualTo(5);
         }
 
@@ -75,7 +76,7 @@ class RepairIT {
         assertThat(repair(" --topic other").exitCode()).isEqualTo(3);
         assertThat(repair(" --topic orders:0 --execute -o json").out()).contains("\"from\":1,\"offsets\":1");
         try (Splashdam splashdam = open()) {
-            assertThat(read(splashdam)).contains("first", "third").doesNotContain("econd");
+            assertThat(read(splashdam, 0)).contains("first", "third").doesNotContain("econd");
             assertThat(splashdam.client().endOffset("orders", 0)).isEqualTo(3);
         }
         assertThat(repair("").out()).contains("no damage");
@@ -97,7 +98,7 @@ class RepairIT {
         assertThatThrownBy(this::open).hasMessageContaining("splashdam repair --data " + data);
         assertThat(repair(" --execute").out()).contains("checkpoint");
         try (Splashdam splashdam = open()) {
-            assertThat(read(splashdam)).contains("first", "second");
+            assertThat(read(splashdam, 0)).contains("first", "second");
             assertThat(splashdam.client().endOffset("orders", 0)).isEqualTo(3);
         }
     }

@@ -1,6 +1,6 @@
 package io.splashdam.app.dump;
 
-import io.splashdam.broker.log.disk.CheckedText;
+import io.splashdam.broker.record.CheckedText;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,10 +3,10 @@ package io.splashdam.broker;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.PartitionMetadata;
 import io.splashdam.broker.log.TopicIdPartition;
-import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.record.CheckedText;
 import io.splashdam.broker.replication.Watermarks;
 import java.io.IOException;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ final class HighWatermarkCheckpoint {
 
     HighWatermarkCheckpoint(Disk disk) throws IOException {
         this.disk = disk;
-        written = CheckedText.readDerived(disk, PATH);
+        written = LogFiles.readDerived(disk, PATH);
         LINE.matcher(written)
                 .results()
                 .forEach(line -> loaded.put(

@@ -1,7 +1,8 @@
 package io.splashdam.broker.log;
 
-import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.record.CheckedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -108,7 +109,7 @@ public record LeaderEpochs(int[] epochs, long[] startOffsets) {
     /** Reads the file. Returns null if it is missing or damaged; the epochs are then rebuilt from the batches. */
     public static @Nullable LeaderEpochs read(Disk disk, String directory) throws IOException {
         List<String> lines =
-                CheckedText.readDerived(disk, directory + '/' + FILE).lines().toList();
+                LogFiles.readDerived(disk, directory + '/' + FILE).lines().toList();
         if (lines.isEmpty()) {
             return null;
         }

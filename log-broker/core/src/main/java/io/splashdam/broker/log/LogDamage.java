@@ -1,10 +1,10 @@
 package io.splashdam.broker.log;
 
-import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.record.CheckedText;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,8 +1,8 @@
 package io.splashdam.broker.log;
 
-import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.record.CheckedText;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,7 +33,7 @@ public record SkipRequest(Map<String, Range> logs) {
             return null;
         }
         Map<String, Range> logs = new TreeMap<>();
-        CheckedText.readDerived(disk, FILE)
+        LogFiles.readDerived(disk, FILE)
                 .lines()
                 .map(line -> line.split(" ", -1))
                 .forEach(words -> logs.put(

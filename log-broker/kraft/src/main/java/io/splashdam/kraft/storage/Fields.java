@@ -1,6 +1,6 @@
 package io.splashdam.kraft.storage;
 
-import io.splashdam.broker.log.disk.CheckedText;
+import io.splashdam.broker.record.CheckedText;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

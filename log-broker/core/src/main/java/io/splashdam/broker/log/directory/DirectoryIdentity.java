@@ -2,13 +2,13 @@ package io.splashdam.broker.log.directory;
 
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionMetadata;
-import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CheckpointFile;
 import io.splashdam.broker.log.journal.JournalScan;
+import io.splashdam.broker.record.CheckedText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;

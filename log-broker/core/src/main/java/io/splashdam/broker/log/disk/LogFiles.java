@@ -1,14 +1,19 @@
 package io.splashdam.broker.log.disk;
 
+import io.splashdam.broker.record.CheckedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Provides file names in the directory of a partition, which are the same as in Kafka, and methods to read and replace
  * small files.
  */
 public final class LogFiles {
+    private static final Logger log = LoggerFactory.getLogger(LogFiles.class);
+
     public static final String LOGS = "logs";
     public static final String LOG = ".log";
     public static final String INDEX = ".index";
@@ -80,5 +85,16 @@ public final class LogFiles {
     public static void replace(Disk disk, String path, ByteBuffer bytes) throws IOException {
         writeAt(disk, path + TEMPORARY, 0, bytes, true);
         disk.rename(path + TEMPORARY, path);
+    }
+
+    /** Reads a {@link CheckedText} that the caller can rebuild. Returns no lines if it is missing or damaged. */
+    public static String readDerived(Disk disk, String path) throws IOException {
+        ByteBuffer content = read(disk, path);
+        String lines = content.hasRemaining() ? CheckedText.decode(content) : "";
+        if (lines == null) {
+            log.warn("Rebuilding the file {}: its checksum does not match", path);
+            return "";
+        }
+        return lines;
     }
 }

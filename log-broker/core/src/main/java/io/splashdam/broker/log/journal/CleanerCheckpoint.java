@@ -2,9 +2,9 @@ package io.splashdam.broker.log.journal;
 
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
-import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.record.CheckedText;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -101,7 +101,7 @@ public final class CleanerCheckpoint {
     /** Reads the file. Returns an empty map if it does not exist or is damaged. */
     private Map<String, Long> read() throws IOException {
         Map<String, Long> offsets = new HashMap<>();
-        CheckedText.readDerived(disk, PATH).lines().skip(2).forEach(line -> {
+        LogFiles.readDerived(disk, PATH).lines().skip(2).forEach(line -> {
             int space = line.lastIndexOf(' ');
             offsets.put(line.substring(0, space), Long.parseLong(line.substring(space + 1)));
         });

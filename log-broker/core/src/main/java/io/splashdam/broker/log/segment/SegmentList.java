@@ -1,8 +1,8 @@
 package io.splashdam.broker.log.segment;
 
-import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.record.CheckedText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,7 +62,7 @@ public final class SegmentList {
     /** Returns the entries by their base offsets. There are none if the file is missing or damaged. */
     public static NavigableMap<Long, Entry> read(Disk disk, String directory) throws IOException {
         NavigableMap<Long, Entry> entries = new TreeMap<>();
-        CheckedText.readDerived(disk, directory + '/' + FILE)
+        LogFiles.readDerived(disk, directory + '/' + FILE)
                 .lines()
                 .map(Entry::decode)
                 .forEach(each -> entries.put(each.baseOffset(), each));

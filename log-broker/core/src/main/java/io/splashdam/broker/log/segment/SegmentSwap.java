@@ -1,9 +1,9 @@
 package io.splashdam.broker.log.segment;
 
-import io.splashdam.broker.log.disk.CheckedText;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.record.CheckedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,19 +1,14 @@
-package io.splashdam.broker.log.disk;
+package io.splashdam.broker.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Reads and writes small text files whose last line is {@code checksum=} and the CRC-32C of the lines before it. */
+/** Encodes and decodes small text files whose last line is {@code checksum=} and the CRC-32C of the lines before it. */
 public final class CheckedText {
     public static final String KEY = "checksum=";
-
-    private static final Logger log = LoggerFactory.getLogger(CheckedText.class);
 
     private CheckedText() {}
 
@@ -29,16 +24,5 @@ public final class CheckedText {
         String text = UTF_8.decode(content.duplicate()).toString();
         String lines = text.substring(0, Math.max(0, text.lastIndexOf(KEY)));
         return encode(lines).equals(content) ? lines : null;
-    }
-
-    /** Reads a file that the caller can rebuild. Returns no lines if it is missing or damaged. */
-    public static String readDerived(Disk disk, String path) throws IOException {
-        ByteBuffer content = LogFiles.read(disk, path);
-        String lines = content.hasRemaining() ? decode(content) : "";
-        if (lines == null) {
-            log.warn("Rebuilding the file {}: its checksum does not match", path);
-            return "";
-        }
-        return lines;
     }
 }
