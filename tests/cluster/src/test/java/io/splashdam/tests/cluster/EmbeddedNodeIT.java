@@ -77,7 +77,9 @@ class EmbeddedNodeIT {
 
     @Test
     void theClientFollowsLeadersAndCoordinators() {
-        try (Splashdam first = node(1).quorum(quorum).open();
+        // With the default, the writes would stop when one of the two nodes does.
+        try (Splashdam first =
+                        node(1).quorum(quorum).set("min.insync.replicas", "1").open();
                 Splashdam second = node(2).join(first.listen(0)).open()) {
             LocalClient client = first.client();
             second.client().createTopic("numbers", 2, Map.of());
