@@ -37,6 +37,10 @@ class RareHistoriesTest {
                 "the log is compacted", () -> script.replica(2).log().cleanedTo() > 4);
         script.start(3);
         script.awaitIsr(2, 3);
+        script.cluster.await(
+                "broker 3 can be elected again",
+                () -> script.partition.state().isr().contains(3)
+                        && script.partition.state().asideReplicas().isEmpty());
         script.elect(3);
 
         script.heal();
