@@ -278,6 +278,17 @@ public final class Connection {
         advance();
     }
 
+    /** Logs the loss, which a producer with {@code acks=0} cannot notice. */
+    void onRequestsDropped() {
+        if (!isClosing) {
+            socketListener
+                    .log()
+                    .warn("dropping the waiting requests of connection " + peer
+                            + ": it has closed, and its client is at a limit (docs/limits.md). Records with acks=0"
+                            + " are lost; use acks=all or a larger heap");
+        }
+    }
+
     boolean isWaitingForHeap() {
         return admission.isPostponed();
     }

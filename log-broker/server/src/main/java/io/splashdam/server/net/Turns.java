@@ -126,6 +126,9 @@ public final class Turns {
         boolean isTooMuch = queue.size() > MAX_CLOSED_WAITING || workAfterCloseNs > MAX_WORK_AFTER_CLOSE_NS;
         boolean needsHeap = connection.isWaitingForHeap() && heapChecks < MAX_HEAP_CHECKS;
         if ((tasks.isEmpty() && !needsHeap) || isTooMuch || !connection.mayFinishWork()) {
+            if (!tasks.isEmpty() || connection.isWaitingForHeap()) {
+                connection.onRequestsDropped();
+            }
             ending.run();
         } else if (tasks.isEmpty()) {
             heapChecks++;
