@@ -69,7 +69,10 @@ class FullDiskRingTest {
             appendMany(ring, partition, acknowledged);
             isFull = true;
             appendMany(ring, partition, acknowledged);
-            isFull = false;
+            // A checkpoint that has just failed must not begin the outage after the wait below.
+            synchronized (directory.checkpointer()) {
+                isFull = false;
+            }
 
             while (directory.writeOutage().reason() != null) {
                 Thread.onSpinWait();

@@ -95,7 +95,10 @@ final class StorageFaults {
             restarter.accept(machine);
             return;
         }
-        broker.process.after(0, () -> {
+        broker.process.after(0, broker.process.onDisk(() -> {
+            // A crash could otherwise bring back deleted segments, which are not scrubbed.
+            broker.directory.persistStartOffsets(
+                    broker.partitions.all().stream().map(Partition::log).toList());
             for (Partition each : broker.partitions.all()) {
                 scrub(each);
             }
@@ -106,7 +109,7 @@ final class StorageFaults {
                 machine.setDamaged(false);
                 victim = null;
             }
-        });
+        }));
     }
 
     private static void scrub(Partition replica) throws IOException {
