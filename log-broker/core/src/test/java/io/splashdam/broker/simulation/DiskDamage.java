@@ -5,6 +5,7 @@ import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.log.journal.CheckpointEntry;
 import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.broker.log.journal.LastHeader;
 import io.splashdam.broker.record.BatchView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,12 +28,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>The batches of a log with {@code durability=os} above its checkpoint are not touched. Nothing describes them.
- *   <li>No lost or misdirected write removes the whole header of the newest journal entry.
+ *   <li>The header of the newest journal entry is only overwritten if its copy survives.
  * </ul>
  */
 public final class DiskDamage {
     private static final int ENTRY_MAGIC = 0x53444a45;
     private static final int ENTRY_HEADER_BYTES = 56;
+    private static final int ENTRY_PART_BYTES = 60;
     private static final int UNCHECKED_HEADER_BYTES = 17;
 
     private final SimulatedDisk disk;
@@ -102,7 +104,7 @@ public final class DiskDamage {
         disk.files("journal").forEach((path, file) -> {
             ByteBuffer bytes = file.content();
             for (int at = 0; at + ENTRY_HEADER_BYTES <= bytes.limit(); at += SimulatedFile.SECTOR_BYTES) {
-                if (bytes.getInt(at) == ENTRY_MAGIC) {
+                if (bytes.getInt(at) == ENTRY_MAGIC && !path.equals(LastHeader.PATH)) {
                     // The generation and the sequence number.
                     entries.put(new long[] {bytes.getLong(at + 28), bytes.getLong(at + 36)}, new Place(path, at));
                 }
@@ -188,7 +190,7 @@ public final class DiskDamage {
             places.add(new Place(target, write.position() < size ? write.position() : random.nextInt(size)));
         }
         for (Place each : places) {
-            if (!mayOverwrite(each, bytes)) {
+            if (!mayOverwrite(each, bytes, places)) {
                 return List.of();
             }
         }
@@ -200,13 +202,27 @@ public final class DiskDamage {
         return places;
     }
 
-    private boolean mayOverwrite(Place from, int bytes) throws IOException {
+    private boolean mayOverwrite(Place from, int bytes, List<Place> all) throws IOException {
         int end = Math.min(from.position() + bytes, files.get(from.path()).size());
         boolean hasNewestHeader = newestEntry != null
                 && newestEntry.path().equals(from.path())
                 && from.position() < newestEntry.position() + ENTRY_HEADER_BYTES
                 && newestEntry.position() < end;
-        return !hasNewestHeader && end <= exposedBytes(from.path());
+        return end <= exposedBytes(from.path()) && (!hasNewestHeader || writeBackCopy(all));
+    }
+
+    /** Returns false if the newest header has no copy outside these places. */
+    private boolean writeBackCopy(List<Place> damaged) {
+        SimulatedFile copy = files.get(LastHeader.PATH);
+        ByteBuffer journal = files.get(newestEntry.path()).content();
+        int at = newestEntry.position();
+        long bytes = ENTRY_HEADER_BYTES
+                + ENTRY_PART_BYTES * Integer.toUnsignedLong(journal.getInt(at + ENTRY_HEADER_BYTES - Integer.BYTES));
+        if (copy == null || at + bytes > journal.limit() || !copy.holds(0, journal.slice(at, (int) bytes))) {
+            return false;
+        }
+        copy.force();
+        return damaged.stream().noneMatch(each -> each.path().equals(LastHeader.PATH));
     }
 
     private List<Place> cut(String path) throws IOException {

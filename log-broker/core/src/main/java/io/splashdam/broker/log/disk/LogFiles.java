@@ -3,7 +3,6 @@ package io.splashdam.broker.log.disk;
 import io.splashdam.broker.record.CheckedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +30,8 @@ public final class LogFiles {
 
     /** Returns the base offset with 20 digits. */
     public static String name(long baseOffset) {
-        return String.format(Locale.ROOT, "%020d", baseOffset);
+        String digits = Long.toString(baseOffset);
+        return "0".repeat(NAME_DIGITS - digits.length()) + digits;
     }
 
     /** Returns the base offset in a file name with this extension, or -1 if the name is different. */

@@ -12,7 +12,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes groups of batches durable. Each group is one entry with one force; entries have consecutive sequence numbers.
@@ -49,6 +51,7 @@ public final class Journal implements AutoCloseable {
     private JournalListener listener = JournalListener.NONE;
     private ByteBuffer header = ByteBuffer.allocateDirect(4 * 1024);
     private JournalEntry.Origin origin;
+    private @Nullable LastHeader lastHeader;
     private int file;
     private int position;
     private long startedFileCount;
@@ -95,6 +98,7 @@ public final class Journal implements AutoCloseable {
         released = sequence;
         Arrays.fill(lastSequenceIn, 0);
         if (disk.isDurable()) {
+            lastHeader = new LastHeader(disk);
             files.file(0);
         }
     }
@@ -248,6 +252,7 @@ public final class Journal implements AutoCloseable {
         long referencedBytes = addReferenced(group);
         listener.onForce();
         forceExecutor.run(pendingForces);
+        Objects.requireNonNull(lastHeader).write(header.rewind());
         next = sequence + 1;
         // Called before the entry's sequence is published, because a checkpoint that includes the entry must also cover
         // its batches.
@@ -438,5 +443,9 @@ public final class Journal implements AutoCloseable {
     public void close() throws IOException {
         forceExecutor.close();
         files.close();
+        if (lastHeader != null) {
+            lastHeader.close();
+            lastHeader = null;
+        }
     }
 }

@@ -24,13 +24,15 @@ import org.jspecify.annotations.Nullable;
  * entry, for example a copy of a journal inside a record. The generation increases with each recovery and excludes
  * older entries that recovery has discarded. Such an entry may be intact itself but refer to batches that were lost.
  *
+ * @param place where the entry was written
  * @param sequence the sequence number of the entry
  * @param forced the highest sequence number known to be on the disk when the entry was written
  * @param bytes the size of the entry
  * @param parts the batches in the entry, grouped by log
  * @param content the whole entry
  */
-public record JournalEntry(long sequence, long forced, int bytes, List<Part> parts, ByteBuffer content) {
+public record JournalEntry(
+        EntryPosition place, long sequence, long forced, int bytes, List<Part> parts, ByteBuffer content) {
     /** The ASCII characters "SDJE". */
     static final int MAGIC = 0x53444a45;
 
@@ -120,13 +122,8 @@ public record JournalEntry(long sequence, long forced, int bytes, List<Part> par
         return batches != null && part.matches(batches) ? batches : null;
     }
 
-    /** Returns whether an entry may begin at {@code at}. If so, its checksum must still be verified. */
-    private static boolean isPlausible(ByteBuffer journal, int at) {
-        if (journal.limit() - at < HEADER_BYTES || journal.getInt(at) != MAGIC) {
-            return false;
-        }
-        int bytes = journal.getInt(at + LENGTH_AT);
-        return bytes >= HEADER_BYTES && bytes <= journal.limit() - at;
+    JournalEntry withContent(ByteBuffer whole) {
+        return new JournalEntry(place, sequence, forced, bytes, parts, whole);
     }
 
     /**
@@ -134,34 +131,40 @@ public record JournalEntry(long sequence, long forced, int bytes, List<Part> par
      * at another place.
      */
     static @Nullable JournalEntry decode(ByteBuffer journal, int at, EntryPosition place, Origin origin) {
-        if (!isHeaderValid(journal, at)) {
+        JournalEntry entry = decodeHeader(journal.slice(at, journal.limit() - at), origin);
+        return entry != null && entry.place.equals(place) && entry.bytes <= journal.limit() - at
+                ? entry.withContent(journal.slice(at, entry.bytes))
+                : null;
+    }
+
+    /** Like {@link #decode}, for a buffer that begins with the header and may lack the batches. */
+    static @Nullable JournalEntry decodeHeader(ByteBuffer header, Origin origin) {
+        if (!isHeaderValid(header, 0)) {
             return null;
         }
-        int bytes = journal.getInt(at + LENGTH_AT);
-        ByteBuffer content = journal.slice(at, bytes);
-        content.position(COVERED_AT);
-        if (!new EntryPosition(content.getInt(), content.getInt()).equals(place)
-                || !new Origin(content.getLong(), content.getLong()).equals(origin)) {
+        int bytes = header.getInt(LENGTH_AT);
+        header.position(COVERED_AT);
+        var place = new EntryPosition(header.getInt(), header.getInt());
+        if (!new Origin(header.getLong(), header.getLong()).equals(origin)) {
             return null;
         }
-        long sequence = content.getLong();
-        long forced = content.getLong();
-        int count = content.getInt();
-        List<Part> parts = decodeParts(content, count);
+        long sequence = header.getLong();
+        long forced = header.getLong();
+        List<Part> parts = decodeParts(header, header.getInt());
         long inlineBytes =
                 parts.stream().filter(Part::isInline).mapToLong(Part::bytes).sum();
-        return content.position() + inlineBytes == bytes
-                ? new JournalEntry(sequence, forced, bytes, parts, content)
+        return header.position() + inlineBytes == bytes
+                ? new JournalEntry(place, sequence, forced, bytes, parts, header)
                 : null;
     }
 
     /** Returns whether an entry begins at {@code at}, and the checksum of its header and parts is correct. */
     static boolean isHeaderValid(ByteBuffer journal, int at) {
-        if (!isPlausible(journal, at)) {
+        if (journal.limit() - at < HEADER_BYTES || journal.getInt(at) != MAGIC) {
             return false;
         }
         long end = HEADER_BYTES + (long) journal.getInt(at + PARTS_AT) * PART_BYTES;
-        if (end < HEADER_BYTES || end > journal.getInt(at + LENGTH_AT)) {
+        if (end < HEADER_BYTES || end > journal.limit() - at) {
             return false;
         }
         CRC32C crc = new CRC32C();

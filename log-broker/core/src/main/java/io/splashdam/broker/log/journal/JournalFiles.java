@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JournalFiles implements AutoCloseable {
     public static final String DIRECTORY = "journal";
+    static final String ENDING = ".journal";
 
     private static final int ZEROS_BYTES = 256 * 1024;
 
@@ -30,7 +31,7 @@ public final class JournalFiles implements AutoCloseable {
 
     /** Returns the path of a journal file, relative to the data directory. */
     public static String path(int index) {
-        return DIRECTORY + '/' + String.format(Locale.ROOT, "%02d.journal", index);
+        return DIRECTORY + '/' + String.format(Locale.ROOT, "%02d", index) + ENDING;
     }
 
     int count() {

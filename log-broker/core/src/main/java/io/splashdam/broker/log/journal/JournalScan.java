@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The scan checks each position where an entry may begin, so it also finds entries after an invalid one. An entry is
  * only written after the previous one has been forced, so a crash cannot have torn that one: the file is damaged. An
- * invalid last entry may be either torn or damaged.
+ * invalid last entry may be either torn or damaged, unless the {@link LastHeader} tells.
  */
 public final class JournalScan {
     private final Disk disk;
@@ -26,6 +26,7 @@ public final class JournalScan {
     private final long covered;
     private final TreeMap<Long, ScannedEntry> validEntries = new TreeMap<>();
     private final List<Remnant> remnants = new ArrayList<>();
+    private @Nullable JournalEntry lastForced;
     private long newestSequence;
     private int newestFile;
     private int newestEnd;
@@ -64,15 +65,26 @@ public final class JournalScan {
     public static JournalScan read(Disk disk, JournalEntry.Origin origin, long covered) throws IOException {
         JournalScan scan = new JournalScan(disk, origin, covered);
         for (String name : disk.list(JournalFiles.DIRECTORY)) {
-            scan.scan(name);
+            if (name.endsWith(JournalFiles.ENDING)) {
+                scan.scan(name);
+            }
+        }
+        scan.lastForced = LastHeader.read(disk, origin);
+        if (scan.lastForced != null) {
+            scan.add(scan.lastForced);
         }
         return scan;
     }
 
-    /** Returns the id of the journal according to its first entry, or {@code otherwise} if it has none. */
+    /** Returns the id of the journal according to its last or first entry, or {@code otherwise} if it has none. */
     public static long findJournalId(Disk disk, long otherwise) throws IOException {
-        ByteBuffer bytes = LogFiles.read(disk, JournalFiles.path(0));
-        return JournalEntry.isHeaderValid(bytes, 0) ? bytes.getLong(JournalEntry.JOURNAL_ID_AT) : otherwise;
+        for (String path : List.of(LastHeader.PATH, JournalFiles.path(0))) {
+            ByteBuffer bytes = LogFiles.read(disk, path);
+            if (JournalEntry.isHeaderValid(bytes, 0)) {
+                return bytes.getLong(JournalEntry.JOURNAL_ID_AT);
+            }
+        }
+        return otherwise;
     }
 
     private void scan(String name) throws IOException {
@@ -104,16 +116,24 @@ public final class JournalScan {
             }
             return JournalEntry.HEADER_BYTES;
         }
+        add(entry);
+        return entry.sequence() <= covered ? JournalEntry.HEADER_BYTES : entry.bytes();
+    }
+
+    private void add(JournalEntry entry) {
         if (entry.sequence() > newestSequence) {
             newestSequence = entry.sequence();
-            newestFile = place.file();
-            newestEnd = at + entry.bytes();
+            newestFile = entry.place().file();
+            newestEnd = entry.place().position() + entry.bytes();
         }
-        if (entry.sequence() <= covered) {
-            return JournalEntry.HEADER_BYTES;
+        if (entry.sequence() > covered) {
+            validEntries.put(entry.sequence(), new ScannedEntry(entry.sequence(), entry.place(), entry.bytes()));
         }
-        validEntries.put(entry.sequence(), new ScannedEntry(entry.sequence(), place, entry.bytes()));
-        return entry.bytes();
+    }
+
+    /** Returns whether all forces of an entry are known to have succeeded, so that no crash can have torn it. */
+    public boolean isForced(long sequence) {
+        return sequence < newestSequence || (lastForced != null && sequence == lastForced.sequence());
     }
 
     /** Returns the entries whose headers are valid, in order. A gap between their sequence numbers is damage. */
@@ -143,6 +163,9 @@ public final class JournalScan {
 
     /** Reads an entry that the scan has found. */
     public JournalEntry load(ScannedEntry found) throws IOException {
+        if (lastForced != null && lastForced.sequence() == found.sequence()) {
+            return lastForced;
+        }
         String path = JournalFiles.path(found.place().file());
         try (DiskFile file = disk.open(path)) {
             ByteBuffer bytes = ByteBuffer.allocate(found.bytes());

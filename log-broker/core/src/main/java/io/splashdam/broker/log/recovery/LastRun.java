@@ -90,7 +90,7 @@ public final class LastRun {
 
     private @Nullable String findIncompleteLastEntry(JournalScan scan) throws IOException {
         List<JournalScan.ScannedEntry> entries = scan.entries();
-        if (entries.isEmpty()) {
+        if (entries.isEmpty() || scan.isForced(entries.get(entries.size() - 1).sequence())) {
             return null;
         }
         JournalEntry last = scan.load(entries.get(entries.size() - 1));

@@ -129,12 +129,11 @@ public final class Recovery {
     }
 
     private void replay(JournalScan journal) throws IOException {
-        List<JournalScan.ScannedEntry> found = journal.entries();
+
         Set<LogRecovery> unconfirmed = new LinkedHashSet<>();
         CorruptLogException gap = null;
         long lastLost = 0;
-        for (int i = 0; i < found.size(); i++) {
-            JournalScan.ScannedEntry each = found.get(i);
+        for (JournalScan.ScannedEntry each : journal.entries()) {
             if (each.sequence() != sequence + 1) {
                 lastLost = each.sequence() - 1;
                 gap = damageAt(
@@ -148,8 +147,7 @@ public final class Recovery {
                 unconfirmed.addAll(recoveries.values());
                 sequence = lastLost;
             }
-            // The next entry was written only after all forces of this one had succeeded.
-            if (apply(journal.load(each), each, i + 1 < found.size(), unconfirmed)) {
+            if (apply(journal.load(each), each, journal.isForced(each.sequence()), unconfirmed)) {
                 sequence = each.sequence();
                 entries++;
             }

@@ -80,9 +80,8 @@ public final class DamageSurvey {
 
     private void readJournal(JournalScan journal, long covered) throws IOException {
         long expected = covered + 1;
-        List<JournalScan.ScannedEntry> entries = journal.entries();
-        for (int i = 0; i < entries.size(); i++) {
-            JournalEntry entry = journal.load(entries.get(i));
+        for (JournalScan.ScannedEntry each : journal.entries()) {
+            JournalEntry entry = journal.load(each);
             if (entry.sequence() != expected) {
                 problems.add("Entry " + expected
                         + " of the journal is lost, and with it the last records of any partition may be");
@@ -90,8 +89,7 @@ public final class DamageSurvey {
             expected = entry.sequence() + 1;
             for (JournalEntry.Part part : entry.parts()) {
                 CheckpointEntry known = checkpointed.get(part.key());
-                // The last entry may be torn.
-                if ((known == null || known.sequence() < entry.sequence()) && i + 1 < entries.size()) {
+                if ((known == null || known.sequence() < entry.sequence()) && journal.isForced(entry.sequence())) {
                     journalEnds.put(part.key(), part.nextOffset());
                     if (entry.intactBytesOf(part) != null) {
                         restorableOf(part.key()).put(part.baseOffset(), part.nextOffset());

@@ -7,6 +7,7 @@ import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.journal.LastHeader;
 import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.log.segment.TimestampedOffset;
 import io.splashdam.broker.record.BatchBuilder;
@@ -17,6 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damaged files: what a torn write can explain is truncated, everything else is reported. */
 class DamageTest {
@@ -116,12 +119,29 @@ class DamageTest {
         logFixture.append(2, 100, 1000);
         logFixture.append(2, 100, 1001);
         logFixture.kill();
+        // The header is only copied after a successful force.
+        Files.delete(root.resolve(LastHeader.PATH));
         LogCorrupter.flipByte(file(".journal", 0), secondEntryPosition() + 200);
         LogCorrupter.truncate(file(".log", 0), Files.size(file(".log", 0)) - 1);
 
         LogFixture again = open(LogFixture.FSYNC);
 
         assertThat(again.readAll()).isEqualTo(2);
+        again.directory.close();
+    }
+
+    @Test
+    void aLastEntryThatTheDiskHasLostIsRestoredFromItsHeaderAndTheSegment() throws IOException {
+        LogFixture logFixture = open(LogFixture.FSYNC);
+        logFixture.append(2, 100, 1000);
+        byte[] beforeTheWrite = Files.readAllBytes(file(".journal", 0));
+        logFixture.append(2, 100, 1001);
+        logFixture.kill();
+        Files.write(file(".journal", 0), beforeTheWrite);
+
+        LogFixture again = open(LogFixture.FSYNC);
+
+        assertThat(again.readAll()).isEqualTo(4);
         again.directory.close();
     }
 
@@ -140,14 +160,15 @@ class DamageTest {
                 .hasMessageContaining("entry 2");
     }
 
-    @Test
-    void damagedBatchesThatAForcedEntryRefersToAreReported() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void damagedBatchesThatAForcedEntryRefersToAreReported(int segment) throws IOException {
         LogFixture logFixture = open(LogFixture.FSYNC);
         // Batches of more than 8 KiB are not in the journal entry, which only refers to them.
         logFixture.append(2, 6_000, 1000);
         logFixture.append(2, 6_000, 1001);
         logFixture.kill();
-        LogCorrupter.flipByte(file(".log", 0), 3_000);
+        LogCorrupter.flipByte(file(".log", segment), 3_000);
 
         assertThatThrownBy(() -> open(LogFixture.FSYNC))
                 .isInstanceOf(CorruptLogException.class)
@@ -160,6 +181,7 @@ class DamageTest {
         logFixture.append(2, 6_000, 1000);
         logFixture.append(2, 6_000, 1001);
         logFixture.kill();
+        Files.delete(root.resolve(LastHeader.PATH));
         LogCorrupter.flipByte(file(".log", 1), 3_000);
 
         LogFixture again = open(LogFixture.FSYNC);

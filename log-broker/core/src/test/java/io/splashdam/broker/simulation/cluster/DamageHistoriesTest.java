@@ -5,6 +5,7 @@ import static io.splashdam.broker.simulation.cluster.Machine.Failure.POWER_LOSS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.journal.LastHeader;
 import io.splashdam.broker.simulation.DiskDamage;
 import io.splashdam.broker.simulation.SimulatedDisk;
 import java.io.IOException;
@@ -75,6 +76,7 @@ class DamageHistoriesTest {
             failAll(script, failure);
             DiskDamage.Place last = DiskDamage.newestEntry(disk(script));
             disk(script).flip(last.path(), last.position() + position, 1);
+            disk(script).lose(LastHeader.PATH);
 
             script.start(1);
 
@@ -95,11 +97,12 @@ class DamageHistoriesTest {
     }
 
     @Test
-    void batchesAreKeptIfTheirEntryHasVanished() throws IOException {
+    void batchesAreKeptIfTheirEntryAndItsCopyHaveVanished() throws IOException {
         Script script = script(Map.of());
         script.commit(KEYS);
         failAll(script, KILL);
         DiskDamage.Place last = DiskDamage.newestEntry(disk(script));
+        disk(script).lose(LastHeader.PATH);
         for (int i = 0; i < 512; i++) {
             disk(script).flip(last.path(), last.position() + i, 0xff);
         }
