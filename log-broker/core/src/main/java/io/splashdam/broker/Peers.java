@@ -5,7 +5,10 @@ import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.coordinator.routing.TransactionPeers;
 import io.splashdam.broker.follower.LeaderConnection;
 import io.splashdam.broker.local.BrokerRequests;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.replication.ReplicaLog;
 import java.io.IOException;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -14,6 +17,9 @@ import java.util.function.Supplier;
 public interface Peers extends TransactionPeers, AutoCloseable {
     /** The tagged field of DescribeCluster that asks for a broker's system time. The response has 8 bytes, in ms. */
     int WALL_CLOCK_TAG = 21_316;
+
+    /** The tagged field of OffsetForLeaderEpoch that asks for a {@link ReplicaLog}. */
+    int REPLICA_LOG_TAG = 21_317;
 
     /**
      * Returns a new connection on which this broker fetches as a follower.
@@ -27,6 +33,10 @@ public interface Peers extends TransactionPeers, AutoCloseable {
 
     /** Returns the system time of a broker. The result is empty if the broker does not tell it, like Apache Kafka. */
     CompletableFuture<OptionalLong> wallClockOf(int brokerId);
+
+    /** Returns the logs of those replicas of a broker that are in the given leader epochs. */
+    CompletableFuture<Map<TopicIdPartition, ReplicaLog>> logsOf(
+            int brokerId, Map<TopicIdPartition, Integer> leaderEpochs);
 
     /** Returns the requests of the in-process client. */
     BrokerRequests clientRequests();

@@ -68,6 +68,7 @@ final class Replication implements MetadataListener, AutoCloseable {
     private final Replicas replicas;
     private final StepAside stepAside;
     private final Repairs repairs;
+    private final UncleanRecovery uncleanRecovery;
     private final Throttles throttles;
     private final LeaderServices leaderServices;
     private final ReplicaFetcher.Services fetcherServices;
@@ -128,7 +129,8 @@ final class Replication implements MetadataListener, AutoCloseable {
                 registered,
                 listeners.publisher(),
                 listeners.topicDeleted(),
-                (opened, state) -> Partition.follower(opened, NO_EPOCH, checkpoint.of(opened.id())));
+                (opened, state) -> Partition.follower(opened, NO_EPOCH, checkpoint.restore(opened)));
+        uncleanRecovery = new UncleanRecovery(storage, registered, peers, controller, stepAside);
         throttles = Throttles.of(storage.config(), scheduler::nowMs);
         leaderServices = new LeaderServices(controller, id -> image.broker(id), scheduler::nowMs, config.maxLagMs());
         fetcherServices = new ReplicaFetcher.Services(
@@ -208,10 +210,20 @@ final class Replication implements MetadataListener, AutoCloseable {
         List<Partition> outdated = new ArrayList<>(candidates);
         outdated.removeIf(each -> {
             PartitionImage state = stateOf(each);
-            return each.isClosed() || (state != null && state.leaderEpoch() == each.leaderEpoch());
+            return each.isClosed()
+                    || (state != null
+                            && state.leaderEpoch() == each.leaderEpoch()
+                            && (each.isLeader() || !mayLead(each, state)));
         });
         closeAndFlush(outdated);
         outdated.stream().filter(Partition::isLeader).forEach(listeners.leadership()::onResigned);
+    }
+
+    /** Returns whether a replica is elected, and need not compare its log with others first. */
+    private boolean mayLead(Partition replica, PartitionImage state) {
+        return state.leader() == image.nodeId()
+                && !replica.log().damage().isIncomplete()
+                && (!state.isRecovering() || state.replicas().size() == 1);
     }
 
     /** Afterwards the ring does not use the logs, so they belong to this thread. */
@@ -245,7 +257,7 @@ final class Replication implements MetadataListener, AutoCloseable {
             if (leadership != null) {
                 leadership.update(state, minIsr);
             }
-        } else if (state.leader() == image.nodeId() && !current.log().damage().isIncomplete()) {
+        } else if (mayLead(current, state)) {
             Partition leader = Partition.leader(current.log(), state, minIsr, current.committed(), leaderServices);
             update(leader, state, settings);
             partitions.put(leader);
@@ -259,6 +271,10 @@ final class Replication implements MetadataListener, AutoCloseable {
         replica.setTrafficListener(storage.traffic().of(replica.topic()));
         replica.setUnderReplicated(state.isr().size() < state.replicas().size());
         replica.update(state.isr().contains(image.nodeId()), throttles.select(replica, settings));
+        if (replica.isInSync() && !state.isRecovering()) {
+            replica.log().damage().markInSync();
+        }
+        uncleanRecovery.consider(replica, state, scheduler.nowMs());
     }
 
     private void follow(Partition closed, PartitionImage state, ReplicaSettings settings, long minFetchOffset) {
@@ -342,6 +358,7 @@ final class Replication implements MetadataListener, AutoCloseable {
             checkpoint.write(all);
         }
         adjustLogs(repairs.advance(all, scheduler.nowMs()));
+        uncleanRecovery.tick(image, scheduler.nowMs());
     }
 
     /** Ends all roles, which completes the requests that wait for followers. */

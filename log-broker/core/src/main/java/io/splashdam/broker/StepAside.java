@@ -38,6 +38,7 @@ final class StepAside {
     private final List<Cause> causes = new CopyOnWriteArrayList<>();
     private final Map<PartitionLog, Copy> copies = new HashMap<>();
     private final Set<PartitionLog> wereAside = new HashSet<>();
+    private final Set<PartitionLog> handingOver = new HashSet<>();
     private ClusterImage image;
     private boolean isScheduled;
 
@@ -128,6 +129,7 @@ final class StepAside {
         List<TopicIdPartition> returning = new ArrayList<>();
         copies.keySet().removeIf(log -> log.isDeleted() || log.damage().isSound());
         wereAside.removeIf(PartitionLog::isDeleted);
+        handingOver.removeIf(PartitionLog::isDeleted);
         isScheduled = !causes.isEmpty();
         for (Partition each : partitions.all()) {
             AsideRules rules = rulesOf(each);
@@ -173,6 +175,9 @@ final class StepAside {
         if (!damage.isIncomplete()) {
             return damage.isDamaged() ? Condition.HINDERED : byCauses();
         }
+        if (handingOver.contains(replica.log())) {
+            return Condition.HANDING_OVER;
+        }
         Copy copy = copies.computeIfAbsent(replica.log(), log -> new Copy());
         if (copy.isLeaving && !rules.isInSync()) {
             copy.formerEnd = 0;
@@ -194,6 +199,15 @@ final class StepAside {
         return rules != null && rules.isAside() && !rules.isInSync() && rules.hasOtherLeader();
     }
 
+    /** Sets whether an incomplete replica is to be elected, so that it can add a successor to the ISR. */
+    synchronized void setHandingOver(PartitionLog log, boolean isHandingOver) {
+        if (isHandingOver ? handingOver.add(log) : handingOver.remove(log)) {
+            // It is then in the ISR without having copied anything.
+            copies.remove(log);
+            wakeUp();
+        }
+    }
+
     /** Notes that a log is about to be cut. */
     synchronized void onCut(PartitionLog log, long formerEnd) {
         Copy copy = new Copy();
@@ -205,10 +219,7 @@ final class StepAside {
     /** Returns whether an incomplete replica has all committed records again. */
     synchronized boolean isInSyncAgain(Partition replica) {
         AsideRules rules = rulesOf(replica);
-        return rules != null
-                && conditionOf(replica, rules) == Condition.COPIED
-                && rules.isInSync()
-                && rules.hasOtherLeader();
+        return rules != null && conditionOf(replica, rules) == Condition.COPIED && rules.hasJoined();
     }
 
     /** Returns whether the controller would elect no incomplete replica. The broker stays fenced until then. */

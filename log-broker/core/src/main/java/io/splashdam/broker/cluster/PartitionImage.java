@@ -14,6 +14,7 @@ import java.util.List;
  * @param lastKnownEligibleLeaders replicas that were eligible until they shut down uncleanly
  * @param asideReplicas replicas that have stepped aside, and that the controller does not elect (ADR 76)
  * @param adding the replicas that a running reassignment adds
+ * @param isRecovering whether the last election was unclean, and no leader has confirmed it yet (KIP-704, ADR 84)
  */
 public record PartitionImage(
         List<Integer> replicas,
@@ -24,13 +25,20 @@ public record PartitionImage(
         List<Integer> eligibleLeaders,
         List<Integer> lastKnownEligibleLeaders,
         List<Integer> asideReplicas,
-        List<Integer> adding) {
+        List<Integer> adding,
+        boolean isRecovering) {
     /** The leader of a partition that is offline. */
     public static final int NO_LEADER = -1;
 
     /** Creates a partition without eligible leader replicas. */
     public PartitionImage(List<Integer> replicas, List<Integer> isr, int leader, int leaderEpoch, int partitionEpoch) {
-        this(replicas, isr, leader, leaderEpoch, partitionEpoch, List.of(), List.of(), List.of(), List.of());
+        this(replicas, isr, leader, leaderEpoch, partitionEpoch, List.of(), List.of(), List.of(), List.of(), false);
+    }
+
+    /** Returns whether the partition is offline, and the controller would elect this replica if it were available. */
+    public boolean awaits(int replica) {
+        List<Integer> outsideIsr = eligibleLeaders.isEmpty() ? lastKnownEligibleLeaders : eligibleLeaders;
+        return leader == NO_LEADER && (isr.isEmpty() ? outsideIsr : isr).contains(replica);
     }
 
     /**

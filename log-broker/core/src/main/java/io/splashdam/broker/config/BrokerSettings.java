@@ -358,6 +358,14 @@ final class BrokerSettings {
             1,
             NO_LIMIT,
             "A follower that has not caught up with the leader for this time is removed from the in-sync replicas."));
+    static final Setting UNCLEAN_RECOVERY_TIMEOUT_MS = add(
+            Setting.int64(
+                    "unclean.recovery.timeout.ms",
+                    MS,
+                    "300000",
+                    0,
+                    NO_LIMIT,
+                    "How long the last leader of a partition waits for replicas that are down, if it may have lost records and no other one is eligible."));
     static final Setting REPLICA_FETCH_WAIT_MAX_MS = add(Setting.int32(
             "replica.fetch.wait.max.ms",
             MS,

@@ -8,6 +8,7 @@ package io.splashdam.broker.config;
  * @param partitionMaxBytes {@code replica.fetch.max.bytes}
  * @param responseMaxBytes {@code replica.fetch.response.max.bytes}
  * @param checkpointIntervalMs {@code replica.high.watermark.checkpoint.interval.ms}
+ * @param uncleanRecoveryTimeoutMs {@code unclean.recovery.timeout.ms}
  * @param leaderBytesPerSecond {@code leader.replication.throttled.rate}
  * @param followerBytesPerSecond {@code follower.replication.throttled.rate}
  */
@@ -17,6 +18,7 @@ public record ReplicationConfig(
         int partitionMaxBytes,
         int responseMaxBytes,
         long checkpointIntervalMs,
+        long uncleanRecoveryTimeoutMs,
         long leaderBytesPerSecond,
         long followerBytesPerSecond) {
     static ReplicationConfig of(Settings settings) {
@@ -27,6 +29,7 @@ public record ReplicationConfig(
                 settings.int32(BrokerSettings.REPLICA_FETCH_MAX_BYTES),
                 settings.int32(BrokerSettings.REPLICA_FETCH_RESPONSE_MAX_BYTES),
                 settings.int64(BrokerSettings.REPLICA_CHECKPOINT_INTERVAL_MS),
+                settings.int64(BrokerSettings.UNCLEAN_RECOVERY_TIMEOUT_MS),
                 settings.int64(ClusterSettings.LEADER_THROTTLED_RATE),
                 settings.int64(ClusterSettings.FOLLOWER_THROTTLED_RATE));
     }

@@ -32,6 +32,7 @@ public final class LogDamage {
     private static final Pattern FORMAT = Pattern.compile(
             "incomplete=(true|false)\ndamaged=(\\d{1,18}|none)\ncutting=(\\d{1,18}|none)\nreason=(.*)\n");
     private static final String OUTDATED = "the leader has compacted records that this replica has not fetched";
+    private static final String BEHIND = "the replica was elected, but another one has later records";
     private static final State SOUND = new State(false, NONE, NONE, "");
 
     private final Disk disk;
@@ -42,6 +43,7 @@ public final class LogDamage {
 
     private volatile State state;
     private volatile State stored;
+    private volatile boolean hasBeenInSync;
 
     /** @param cutOffset the new end of the log while its segments are being set aside */
     private record State(boolean isIncomplete, long offset, long cutOffset, String reason) {}
@@ -104,6 +106,17 @@ public final class LogDamage {
         store();
     }
 
+    /**
+     * Records that the replica must not lead, although no damage is known (ADR 84). Returns when the file is on the
+     * disk.
+     */
+    public void reportBehind() throws IOException {
+        synchronized (this) {
+            state = new State(true, state.offset, state.cutOffset, isDamaged() ? state.reason : BEHIND);
+        }
+        store();
+    }
+
     /** Reports damage that a read has met, like {@link #report(long, String)}. */
     public void report(CorruptLogException found) {
         report(found.offset(), String.valueOf(found.getMessage()));
@@ -154,6 +167,11 @@ public final class LogDamage {
         return state.reason.equals(OUTDATED);
     }
 
+    /** Returns whether the log is only incomplete because of {@link #reportBehind}. */
+    public boolean isBehind() {
+        return state.reason.equals(BEHIND);
+    }
+
     /** Returns the first offset that cannot be trusted, or {@link #NONE}. */
     public long offset() {
         return state.offset;
@@ -199,6 +217,16 @@ public final class LogDamage {
         if (state.offset < offset && !state.isIncomplete) {
             state = SOUND;
         }
+    }
+
+    /** Notes that the replica is in sync, or was before a restart. */
+    public void markInSync() {
+        hasBeenInSync = true;
+    }
+
+    /** Returns false if the log may be the unfinished copy of one that was lost together with its disk. */
+    public boolean hasBeenInSync() {
+        return hasBeenInSync;
     }
 
     /** Returns whether the file is up to date. */

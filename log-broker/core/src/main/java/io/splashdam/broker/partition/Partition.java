@@ -10,6 +10,7 @@ import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.WrittenBatches;
 import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.log.segment.TimestampedOffset;
+import io.splashdam.broker.replication.ReplicaLog;
 import io.splashdam.broker.replication.ReplicationThrottle;
 import io.splashdam.broker.replication.Watermarks;
 import java.io.IOException;
@@ -170,6 +171,22 @@ public final class Partition {
     /** Returns the high watermark together with its last stable offset. */
     public Watermarks.Committed committed() {
         return watermarks.committed();
+    }
+
+    /** Describes the log for a comparison with other replicas. */
+    public ReplicaLog describeLog() {
+        ReplicaLog.State state =
+                log.damage().hasBeenInSync() && isDurable() ? ReplicaLog.State.COMPLETE : ReplicaLog.State.UNCERTAIN;
+        return new ReplicaLog(
+                log.damage().isIncomplete() ? ReplicaLog.State.INCOMPLETE : state,
+                flushedEnd(),
+                log.epochs().known());
+    }
+
+    /** Describes the log to another broker. Returns null in another leader epoch, in which the log may change. */
+    public @Nullable ReplicaLog describeLog(int currentLeaderEpoch) {
+        ReplicaLog described = describeLog();
+        return currentLeaderEpoch == leaderEpoch && !closed ? described : null;
     }
 
     /** Sets the listener for appended and read records. There is only one. */

@@ -24,7 +24,9 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
         /** It has copied lost records, and only waits for the leader to confirm that it is in sync. */
         COPIED,
         /** It may lack committed records. */
-        INCOMPLETE
+        INCOMPLETE,
+        /** It is incomplete, and is only elected to add a successor to the ISR (ADR 84). */
+        HANDING_OVER
     }
 
     /** Specifies the request to the controller. */
@@ -42,8 +44,12 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
      *     and still be listed as the last in-sync replica by a controller without eligible leaders
      */
     public Step next(Condition condition, boolean hasRecords, boolean wasAside) {
-        if (condition == Condition.INCOMPLETE || condition == Condition.COPIED) {
-            boolean mayBeInSync = condition == Condition.COPIED && hasOtherLeader();
+        if (condition == Condition.HANDING_OVER
+                && (state.awaits(self) || state.isr().equals(List.of(self)))) {
+            return state.leader() == self ? Step.NONE : Step.RETURN;
+        }
+        if (condition.compareTo(Condition.COPIED) >= 0) {
+            boolean mayBeInSync = condition == Condition.COPIED && hasJoined();
             return !isAside() || (isInSync() && !mayBeInSync) ? Step.LEAVE : Step.NONE;
         }
         if (state.leader() == PartitionImage.NO_LEADER) {
@@ -95,8 +101,16 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
         return state.isr().contains(self);
     }
 
+    /**
+     * Returns whether a leader has added this replica to the ISR, rather than an election. That leader may be gone, if
+     * this has completed a reassignment.
+     */
+    public boolean hasJoined() {
+        return isInSync() && state.leader() != self && !state.isRecovering();
+    }
+
     /** Returns whether another replica leads. */
     public boolean hasOtherLeader() {
-        return state.leader() != PartitionImage.NO_LEADER && state.leader() != self;
+        return state.leader() != PartitionImage.NO_LEADER && state.leader() != self && !state.isRecovering();
     }
 }

@@ -208,7 +208,8 @@ public final class InSyncReplicas {
                 eligible,
                 List.of(),
                 state.asideReplicas(),
-                state.adding());
+                state.adding(),
+                false);
     }
 
     /**

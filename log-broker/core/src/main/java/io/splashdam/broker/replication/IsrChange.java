@@ -12,9 +12,12 @@ import java.util.UUID;
  * @param partition the number of the partition
  * @param leaderEpoch the epoch of the leader
  * @param partitionEpoch the partition epoch that the proposal is based on
- * @param isr the proposed replicas with their broker epochs (KIP-903); an epoch of -1 is not checked
+ * @param isr the proposed replicas with their broker epochs (KIP-903), or with {@link #ANY_EPOCH}
  */
 public record IsrChange(UUID topicId, int partition, int leaderEpoch, int partitionEpoch, Map<Integer, Long> isr) {
+    /** The broker epoch that the controller does not check. */
+    public static final long ANY_EPOCH = -1;
+
     /**
      * Holds the controller's response. The other components are only valid without an error.
      *

@@ -21,7 +21,7 @@ public final class IsrMessages {
     public static AlterPartitionRequestData request(int brokerId, long brokerEpoch, Collection<IsrChange> changes) {
         Map<Uuid, AlterPartitionRequestData.TopicData> topics = new LinkedHashMap<>();
         for (IsrChange change : changes) {
-            // A leader has nothing to recover after an unclean election (KIP-704).
+            // After an unclean election, the first proposal ends the recovery (KIP-704).
             var partition = new AlterPartitionRequestData.PartitionData()
                     .setPartitionIndex(change.partition())
                     .setLeaderEpoch(change.leaderEpoch())

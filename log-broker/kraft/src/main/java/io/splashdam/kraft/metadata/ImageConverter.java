@@ -24,6 +24,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.FeaturesImage;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.metadata.LeaderRecoveryState;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.common.Feature;
@@ -121,7 +122,8 @@ public final class ImageConverter {
                                 .filter(id -> partition.directory(id).equals(DirectoryId.LOST))
                                 .toList()
                         : List.of(),
-                list(partition.addingReplicas));
+                list(partition.addingReplicas),
+                partition.leaderRecoveryState == LeaderRecoveryState.RECOVERING);
     }
 
     private static List<Integer> list(int[] ids) {

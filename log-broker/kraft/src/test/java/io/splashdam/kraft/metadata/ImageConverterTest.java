@@ -39,7 +39,7 @@ class ImageConverterTest {
         assertThat(changed.topic("b")).isSameAs(before.topic("b"));
         assertThat(changed.topic("a").assignment())
                 .containsExactly(new PartitionImage(
-                        List.of(1, 2), List.of(2), 2, 1, 1, List.of(1), List.of(), List.of(), List.of()));
+                        List.of(1, 2), List.of(2), 2, 1, 1, List.of(1), List.of(), List.of(), List.of(), false));
         assertThat(after(new RemoveTopicRecord().setTopicId(Images.id("a"))).topics())
                 .containsExactly(before.topic("b"));
     }

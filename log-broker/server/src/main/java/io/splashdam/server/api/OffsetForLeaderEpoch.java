@@ -1,10 +1,16 @@
 package io.splashdam.server.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.broker.Peers;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.log.EpochEnd;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.replication.ReplicaLog;
+import io.splashdam.server.wire.RequestedTopic;
+import io.splashdam.server.wire.TaggedFields;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
@@ -17,7 +23,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 /**
  * OffsetForLeaderEpoch (key 23), versions 2 to 4: returns the end offset of a leader epoch (KIP-101, KIP-320).
  *
- * <p>Version 2 checks the client's current leader epoch. Version 3 adds the replica id. Version 4 is flexible.
+ * <p>Version 2 checks the client's current leader epoch. Version 3 adds the replica id. Version 4 is flexible. With the
+ * tagged field {@link Peers#REPLICA_LOG_TAG}, which has the topic id, a replica in any role describes its log to a broker.
  *
  * <p>Requires DESCRIBE on each topic, or CLUSTER_ACTION.
  */
@@ -33,18 +40,35 @@ record OffsetForLeaderEpoch(PartitionLookup lookup) implements RequestHandler<Of
             OffsetForLeaderTopicResult result = new OffsetForLeaderTopicResult().setTopic(topic.topic());
             boolean isAllowed = permissions.allowsCluster(AclOperation.CLUSTER_ACTION)
                     || permissions.authorizeTopic(AclOperation.DESCRIBE, topic.topic());
+            byte[] topicId = TaggedFields.find(topic, Peers.REPLICA_LOG_TAG).orElse(null);
             for (OffsetForLeaderPartition wanted : topic.partitions()) {
-                result.partitions()
-                        .add(
-                                isAllowed
-                                        ? endOf(topic.topic(), wanted)
-                                        : new EpochEndOffset()
-                                                .setPartition(wanted.partition())
-                                                .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
+                if (!isAllowed) {
+                    result.partitions()
+                            .add(new EpochEndOffset()
+                                    .setPartition(wanted.partition())
+                                    .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
+                } else if (topicId != null
+                        && lookup.controlPlane() != null
+                        && permissions.allowsCluster(AclOperation.CLUSTER_ACTION)) {
+                    result.partitions().add(logOf(topic.topic(), new String(topicId, UTF_8), wanted));
+                } else {
+                    result.partitions().add(endOf(topic.topic(), wanted));
+                }
             }
             response.topics().add(result);
         }
         return Futures.completed(response);
+    }
+
+    /** The field is empty if this broker has other metadata than the caller, which then asks again. */
+    private EpochEndOffset logOf(String topic, String topicId, OffsetForLeaderPartition wanted) {
+        Partition replica = lookup.replica(RequestedTopic.named(topic), wanted.partition());
+        ReplicaLog log = replica != null && replica.topicId().toString().equals(topicId)
+                ? replica.describeLog(wanted.currentLeaderEpoch())
+                : null;
+        EpochEndOffset response = new EpochEndOffset().setPartition(wanted.partition());
+        TaggedFields.add(response, Peers.REPLICA_LOG_TAG, log == null ? new byte[0] : log.encode());
+        return response;
     }
 
     private EpochEndOffset endOf(String topic, OffsetForLeaderPartition wanted) {

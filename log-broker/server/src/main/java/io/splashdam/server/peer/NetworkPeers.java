@@ -19,6 +19,8 @@ import io.splashdam.broker.config.ReplicationConfig;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.broker.follower.LeaderConnection;
 import io.splashdam.broker.local.BrokerRequests;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.replication.ReplicaLog;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.server.login.ClientSecurity;
@@ -42,6 +44,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
@@ -140,6 +143,14 @@ public final class NetworkPeers implements Peers, Supervised {
                         .filter(field -> field.tag() == WALL_CLOCK_TAG)
                         .mapToLong(field -> ByteBuffer.wrap(field.data()).getLong())
                         .findAny());
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicIdPartition, ReplicaLog>> logsOf(
+            int brokerId, Map<TopicIdPartition, Integer> leaderEpochs) {
+        return send(brokerId, ReplicaLogMessages.request(nodeId, leaderEpochs), ReplicaLogMessages.VERSION)
+                .thenApply(response ->
+                        ReplicaLogMessages.logs(leaderEpochs.keySet(), (OffsetForLeaderEpochResponseData) response));
     }
 
     @Override

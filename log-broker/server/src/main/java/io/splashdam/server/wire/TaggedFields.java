@@ -1,7 +1,7 @@
 package io.splashdam.server.wire;
 
 import java.util.Optional;
-import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /** Reads and writes tagged fields that are not part of Kafka's schemas (KIP-482). Stateless. */
@@ -9,7 +9,7 @@ public final class TaggedFields {
     private TaggedFields() {}
 
     /** Returns the content of a field, or empty if the message lacks it. */
-    public static Optional<byte[]> find(ApiMessage message, int tag) {
+    public static Optional<byte[]> find(Message message, int tag) {
         return message.unknownTaggedFields().stream()
                 .filter(field -> field.tag() == tag)
                 .findFirst()
@@ -17,7 +17,7 @@ public final class TaggedFields {
     }
 
     /** Adds a field. The message must be sent in a flexible version. */
-    public static void add(ApiMessage message, int tag, byte[] content) {
+    public static void add(Message message, int tag, byte[] content) {
         message.unknownTaggedFields().add(new RawTaggedField(tag, content));
     }
 }

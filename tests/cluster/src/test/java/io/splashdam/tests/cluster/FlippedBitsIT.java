@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -15,6 +16,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Flips one bit on the leader of three processes, at places that no checksum of a batch covers. */
 class FlippedBitsIT extends ClusterFixture {
@@ -94,5 +97,33 @@ class FlippedBitsIT extends ClusterFixture {
         cluster.brokers().forEach(NodeProcess::awaitReady);
 
         assertAllReplicasHave(sound);
+    }
+
+    /** Without its last broker epoch, node 2 is no eligible leader, as after a torn write. */
+    @ParameterizedTest
+    @ValueSource(strings = {"journal/00.journal", "checkpoint"})
+    void theLongestLogLeadsIfNoReplicaIsEligible(String lostFile) throws Exception {
+        createTopic();
+        writeBatches(2, 100);
+        cluster.node(3).stop();
+        Eventually.holds(
+                "node 2 knows that it has been in sync",
+                () -> assertThat(cluster.node(2).data().resolve("high-watermarks"))
+                        .content()
+                        .contains("synced"));
+        writeBatches(BATCHES - 2, 100);
+        cluster.node(2).kill().join();
+        cluster.node(1).kill().join();
+        byte[] sound = Files.readAllBytes(segmentOf(1));
+        Files.write(segmentOf(1), Arrays.copyOf(sound, sound.length / 2));
+        Files.delete(cluster.node(1).data().resolve(lostFile));
+        Files.delete(cluster.node(1).data().resolve("journal/last-header"));
+        Files.delete(cluster.node(2).data().resolve("quorum/broker.properties"));
+
+        cluster.start();
+
+        assertAllReplicasHave(sound);
+        assertThat(cluster.node(1).log() + cluster.node(2).log())
+                .contains("event=leader.recovered partition=orders-0 leader=2");
     }
 }

@@ -18,10 +18,7 @@ class AbsentReplicaTest {
 
     @Test
     void aDeletedKeyDoesNotReturnAfterRestartsAndElections() throws IOException {
-        script.commit("deleted", "kept");
-        script.fail(3, KILL);
-        script.write(ACKS_ALL, new BatchBuilder(), "deleted", null);
-        compactRepeatedly();
+        missCompactedRecords();
         assertThat(script.keysOn(2)).doesNotContain("deleted");
         script.fail(1, KILL);
 
@@ -71,6 +68,45 @@ class AbsentReplicaTest {
         script.heal();
 
         assertThat(script.replica(3).log().truncator().count()).isZero();
+    }
+
+    @Test
+    void aReassignmentThatEndsWithACopiedReplicaElectsIt() throws IOException {
+        missCompactedRecords();
+        script.controller.reassign(script.partition.id, List.of(3));
+
+        script.heal();
+
+        assertThat(script.partition.state().isr()).containsExactly(3);
+        assertThat(script.keysOn(3)).contains("kept").doesNotContain("deleted");
+    }
+
+    @Test
+    void anInterruptedCopyIsNotKeptAside() throws IOException {
+        missCompactedRecords();
+        script.start(3);
+        script.cluster.await(
+                "the log is aside", () -> script.replica(3).log().damage().isIncomplete());
+        List<String> original = script.asideFilesOn(3);
+        Runnable join = script.holdIsrRequest();
+
+        script.replica(3).log().damage().reportOutdated(0);
+        script.cluster.await(
+                "the copy starts again",
+                () -> script.replica(3).log().truncator().count() > 1);
+
+        assertThat(script.asideFilesOn(3)).isNotEmpty().isEqualTo(original);
+        join.run();
+        script.heal();
+        assertThat(script.keysOn(3)).contains("kept").doesNotContain("deleted");
+    }
+
+    private void missCompactedRecords() {
+        script.commit("deleted", "kept");
+        script.fail(3, KILL);
+        script.write(ACKS_ALL, new BatchBuilder(), "deleted", null);
+        compactRepeatedly();
+        script.elect(2);
     }
 
     private void compactRepeatedly() {

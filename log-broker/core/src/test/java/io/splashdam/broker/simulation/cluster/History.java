@@ -62,6 +62,9 @@ final class History {
         if (!state.replicas().containsAll(partition.state().replicas())) {
             time.count("replica moved", partition.id);
         }
+        if (partition.state().isRecovering() && !state.isRecovering()) {
+            time.count(state.isr().size() > 1 ? "recovered from a longer log" : "recovered", partition.id);
+        }
         partition.onCommitted(state);
     }
 

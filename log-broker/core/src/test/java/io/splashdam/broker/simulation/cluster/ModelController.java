@@ -108,7 +108,7 @@ final class ModelController implements Controllers {
             return IsrChange.Result.failed(error);
         }
         ModelPartition partition = topics.get(change.topicId()).partitions().get(change.partition());
-        partition.setIsr(List.copyOf(change.isr().keySet()));
+        partition.alter(List.copyOf(change.isr().keySet()));
         commit();
         PartitionImage state = partition.state();
         return state.leader() == sender

@@ -22,6 +22,8 @@ final class ModelPartition {
     private List<Integer> target;
     private List<Integer> adding = List.of();
     private int lastLeader;
+    private boolean isRecovering;
+    private boolean isUncleanRequested;
 
     ModelPartition(List<Integer> replicas, Map<String, String> configs, IntPredicate isActive) {
         this.minIsr = Integer.parseInt(configs.get("min.insync.replicas"));
@@ -35,6 +37,12 @@ final class ModelPartition {
 
     PartitionImage state() {
         return state;
+    }
+
+    /** Applies the proposal of a leader, which ends its recovery (KIP-704). */
+    void alter(List<Integer> isr) {
+        isRecovering = false;
+        setIsr(isr);
     }
 
     void setIsr(List<Integer> isr) {
@@ -72,16 +80,11 @@ final class ModelPartition {
         change(state.isr(), preferred, NONE);
     }
 
-    /** Elects the last leader although there are eligible ones, or any replica if it has stepped aside. */
+    /** Elects the first replica that is active and has not stepped aside, if there is no leader. */
     void electUnclean() {
-        eligible.clear();
-        if (aside.contains(lastLeader)) {
-            lastLeader = state.replicas().stream()
-                    .filter(id -> !aside.contains(id))
-                    .findFirst()
-                    .orElse(lastLeader);
-        }
-        elect(lastLeader);
+        isUncleanRequested = true;
+        elect(state.leader());
+        isUncleanRequested = false;
     }
 
     private void change(List<Integer> proposedIsr, int preferred, int unclean) {
@@ -99,6 +102,7 @@ final class ModelPartition {
         if (leader == NONE || isr.contains(leader)) {
             commit(replicas, isr, leader);
         } else {
+            isRecovering |= !eligible.contains(leader);
             if (!eligible.remove(leader) || minIsr == 1) {
                 eligible.clear();
             }
@@ -122,7 +126,7 @@ final class ModelPartition {
         if (isr.isEmpty() && eligible.isEmpty()) {
             candidates.add(lastLeader);
         }
-        if (allowsUncleanElection) {
+        if (allowsUncleanElection || isUncleanRequested) {
             candidates.addAll(replicas);
         }
         return candidates.stream()
@@ -138,6 +142,7 @@ final class ModelPartition {
         lastLeader = leader == NONE ? lastLeader : leader;
         aside.retainAll(replicas);
         if (isNewEpoch
+                || isRecovering != state.isRecovering()
                 || !List.copyOf(aside).equals(state.asideReplicas())
                 || !isr.equals(state.isr())
                 || !replicas.equals(state.replicas())
@@ -152,7 +157,8 @@ final class ModelPartition {
                     eligibleLeaders,
                     leader == NONE ? List.of(lastLeader) : List.of(),
                     List.copyOf(aside),
-                    adding);
+                    adding,
+                    isRecovering);
         }
     }
 }

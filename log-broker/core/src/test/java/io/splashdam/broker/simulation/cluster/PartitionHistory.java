@@ -2,10 +2,10 @@ package io.splashdam.broker.simulation.cluster;
 
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -23,9 +23,13 @@ final class PartitionHistory {
     /** The brokers that may have lost flushed records, and have not been seen with all committed ones since. */
     final Set<Integer> damaged = new HashSet<>();
 
+    /** The log that each broker has had last. */
+    final Map<Integer, PartitionLog> logs = new HashMap<>();
+
     private final Map<String, String> configs;
     private PartitionImage state;
     private boolean isProtected = true;
+    private boolean isUncleanRequested;
     private long deletableTo;
     private long unreadableTo;
 
@@ -36,21 +40,38 @@ final class PartitionHistory {
     }
 
     /**
-     * Applies a change by the controller. Records may only be lost if it elects a replica that was neither in sync nor
-     * eligible. Without {@code unclean.leader.election.enable} that is the last leader, which must also have lost data.
+     * Applies a change by the controller. Records may only be lost if it has elected a replica that was neither in sync
+     * nor eligible. Without {@code unclean.leader.election.enable}, no replica that can lead may have had all of them.
      */
     void onCommitted(PartitionImage next) {
-        int leader = next.leader();
-        boolean isUnclean = next.isr().equals(List.of(leader)) && !isElectable(leader);
-        if (isUnclean
-                && (damaged.contains(leader) || Boolean.parseBoolean(configs.get("unclean.leader.election.enable")))) {
+        if (next.isRecovering() && Boolean.parseBoolean(configs.get("unclean.leader.election.enable"))) {
+            isProtected = false;
+        }
+        PartitionLog leaders = logs.get(state.leader());
+        boolean isHandedOver =
+                leaders != null && leaders.damage().isBehind() && !state.isr().containsAll(next.isr());
+        boolean isDecided = next.isRecovering() ? next.replicas().size() == 1 : state.isRecovering() || isHandedOver;
+        if (isDecided
+                && (isUncleanRequested || !damaged.isEmpty())
+                && next.replicas().stream().noneMatch(this::hasAllCommitted)) {
             isProtected = false;
         }
         state = next;
     }
 
+    private boolean hasAllCommitted(int broker) {
+        PartitionLog log = logs.get(broker);
+        if (log == null || log.damage().isIncomplete() || log.endOffset() < committed.promisedEnd()) {
+            return false;
+        }
+        return committed.end() <= log.startOffset()
+                || log.epochs().at(committed.end() - 1)
+                        == committed.batches().lastEntry().getValue().leaderEpoch();
+    }
+
     boolean isElectable(int broker) {
-        return (state.isr().contains(broker) || state.eligibleLeaders().contains(broker))
+        return !state.isRecovering()
+                && (state.isr().contains(broker) || state.eligibleLeaders().contains(broker))
                 && !state.asideReplicas().contains(broker);
     }
 
@@ -85,8 +106,14 @@ final class PartitionHistory {
         return configs.containsKey("delete.retention.ms");
     }
 
-    void allowLoss() {
-        isProtected = false;
+    /** Notes an operator's unclean election. It may complete a reassignment, which removes the longest log. */
+    void onUncleanRequest() {
+        isUncleanRequested = true;
+        isProtected &= state.adding().isEmpty();
+    }
+
+    int requiredInSync() {
+        return state.requiredInSync(Integer.parseInt(configs.get("min.insync.replicas")));
     }
 
     void allowDeletionTo(long offset) {

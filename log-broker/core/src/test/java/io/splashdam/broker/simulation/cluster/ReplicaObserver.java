@@ -66,6 +66,7 @@ final class ReplicaObserver {
                     replica, before == null ? history.of(replica.log().id()) : before.partition());
             if (!now.equals(before) && !now.equals(unreadable.get(replica.log()))) {
                 try {
+                    now.partition().logs.put(brokerId, replica.log());
                     check(observe(broker, before, now));
                     checked.put(replica.log(), now);
                 } catch (CorruptLogException e) {

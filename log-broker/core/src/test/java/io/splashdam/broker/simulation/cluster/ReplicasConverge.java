@@ -39,7 +39,8 @@ final class ReplicasConverge {
 
     private @Nullable String unmet(PartitionHistory partition) {
         PartitionImage state = partition.state();
-        if (state.isr().size() < state.replicas().size()) {
+        if (state.leader() == PartitionImage.NO_LEADER
+                || state.isr().size() < state.replicas().size()) {
             return "all replicas of " + partition.id + " are in sync: " + state;
         }
         if (!state.asideReplicas().isEmpty()) {

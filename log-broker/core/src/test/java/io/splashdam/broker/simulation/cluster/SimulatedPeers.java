@@ -10,8 +10,12 @@ import io.splashdam.broker.follower.LeaderConnection.Diverged;
 import io.splashdam.broker.follower.LeaderConnection.OutOfRange;
 import io.splashdam.broker.follower.LeaderConnection.Position;
 import io.splashdam.broker.local.BrokerRequests;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.replication.ReplicaLog;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -91,6 +95,22 @@ final class SimulatedPeers implements Peers {
     public CompletableFuture<OptionalLong> wallClockOf(int brokerId) {
         InstantSource clock = cluster.machine(brokerId).wallClock();
         return call(brokerId, broker -> CompletableFuture.completedFuture(OptionalLong.of(clock.millis())));
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicIdPartition, ReplicaLog>> logsOf(
+            int brokerId, Map<TopicIdPartition, Integer> leaderEpochs) {
+        return call(brokerId, broker -> {
+            Map<TopicIdPartition, ReplicaLog> logs = new HashMap<>();
+            leaderEpochs.forEach((id, epoch) -> {
+                Partition replica = broker.partitions.of(id.topicId(), id.partition());
+                ReplicaLog log = replica == null ? null : replica.describeLog(epoch);
+                if (log != null) {
+                    logs.put(id, ReplicaLog.decode(log.encode()));
+                }
+            });
+            return CompletableFuture.completedFuture(logs);
+        });
     }
 
     private static Map<TopicPartition, ErrorCode> byPartition(

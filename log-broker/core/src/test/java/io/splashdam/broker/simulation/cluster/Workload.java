@@ -7,11 +7,15 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.replication.LogComparison;
+import io.splashdam.broker.replication.ReplicaLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -36,6 +40,7 @@ final class Workload {
     private final TransactionsAreAtomic transactions;
     private final List<Client> clients = new ArrayList<>();
     private final boolean isAllFsync;
+    private final Map<PartitionHistory, PartitionImage> lastSeen = new HashMap<>();
     private boolean isStopped;
 
     Workload(Cluster cluster) {
@@ -175,18 +180,39 @@ final class Workload {
             PartitionImage state = each.state();
             List<Integer> awaited =
                     state.eligibleLeaders().isEmpty() ? state.lastKnownEligibleLeaders() : state.eligibleLeaders();
-            if (state.leader() == PartitionImage.NO_LEADER
+            // The brokers get some time to find a leader by themselves.
+            if (state.equals(lastSeen.put(each, state))
+                    && state.leader() == PartitionImage.NO_LEADER
                     && !awaited.isEmpty()
-                    && awaited.stream().allMatch(id -> !state.replicas().contains(id) || refusesToLead(id, each))) {
+                    && awaited.stream().allMatch(id -> !state.replicas().contains(id) || refusesToLead(id, each))
+                    && !isRecoverable(each, awaited)) {
                 time.count(
                         Collections.disjoint(state.replicas(), awaited)
                                 ? "unclean election requested"
                                 : "stopped until an unclean election",
                         each.id);
-                each.allowLoss();
+                each.onUncleanRequest();
                 cluster.controllers.electUncleanLeader(each.id);
             }
         }
+    }
+
+    /** No operator is needed if one replica has lost records, and the logs of the others agree. */
+    private boolean isRecoverable(PartitionHistory partition, List<Integer> awaited) {
+        PartitionImage state = partition.state();
+        SortedMap<Integer, ReplicaLog> logs = new TreeMap<>();
+        for (int id : state.replicas()) {
+            Partition replica = cluster.machine(id).replica(partition.id);
+            if (replica == null || !cluster.machine(id).isActive()) {
+                return true;
+            }
+            logs.put(id, replica.describeLog());
+        }
+        return awaited.stream()
+                .filter(id -> logs.containsKey(id) && logs.get(id).state() == ReplicaLog.State.INCOMPLETE)
+                .anyMatch(id -> new LogComparison(id, logs)
+                        .withAllCommitted(logs.size(), partition.requiredInSync())
+                        .isPresent());
     }
 
     private boolean refusesToLead(int broker, PartitionHistory partition) {

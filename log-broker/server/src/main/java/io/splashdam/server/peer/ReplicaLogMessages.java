@@ -1,0 +1,58 @@
+package io.splashdam.server.peer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.broker.Peers;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.replication.ReplicaLog;
+import io.splashdam.server.wire.TaggedFields;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
+
+/** Converts the question for the logs of another broker to and from OffsetForLeaderEpoch (ADR 84). Pure. */
+final class ReplicaLogMessages {
+    /** The first version with tagged fields. */
+    static final short VERSION = 4;
+
+    private ReplicaLogMessages() {}
+
+    static OffsetForLeaderEpochRequestData request(int nodeId, Map<TopicIdPartition, Integer> leaderEpochs) {
+        var request = new OffsetForLeaderEpochRequestData().setReplicaId(nodeId);
+        leaderEpochs.forEach((id, epoch) -> {
+            OffsetForLeaderTopic topic = request.topics().find(id.topic());
+            if (topic == null) {
+                topic = new OffsetForLeaderTopic().setTopic(id.topic());
+                TaggedFields.add(
+                        topic, Peers.REPLICA_LOG_TAG, id.topicId().toString().getBytes(UTF_8));
+                request.topics().add(topic);
+            }
+            topic.partitions()
+                    .add(new OffsetForLeaderPartition()
+                            .setPartition(id.partition())
+                            .setCurrentLeaderEpoch(epoch));
+        });
+        return request;
+    }
+
+    /** Apache Kafka omits the field. An empty one means that the broker has other metadata. */
+    static Map<TopicIdPartition, ReplicaLog> logs(
+            Set<TopicIdPartition> asked, OffsetForLeaderEpochResponseData response) {
+        Map<TopicIdPartition, ReplicaLog> logs = new HashMap<>();
+        for (TopicIdPartition id : asked) {
+            byte[] field = response.topics().find(id.topic()).partitions().stream()
+                    .filter(each -> each.partition() == id.partition())
+                    .findFirst()
+                    .flatMap(each -> TaggedFields.find(each, Peers.REPLICA_LOG_TAG))
+                    .orElseGet(ReplicaLog.UNKNOWN::encode);
+            if (field.length > 0) {
+                logs.put(id, ReplicaLog.decode(field));
+            }
+        }
+        return logs;
+    }
+}
