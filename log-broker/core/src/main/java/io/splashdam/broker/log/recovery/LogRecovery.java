@@ -91,7 +91,7 @@ final class LogRecovery {
         CheckpointEntry known = lastRun.checkpointOf(CheckpointEntry.Key.of(id));
         if (lastRun.checkpointDamage != null) {
             damage.addFatal(lastRun.checkpointDamage);
-            known = stored.guessCheckpoint(CheckpointEntry.Key.of(id));
+            known = stored.guessCheckpoint(CheckpointEntry.Key.of(id), services.isReplicated());
         }
         checkpoint = known == null ? CheckpointEntry.ofEmpty(id) : known;
         derivedFiles = new DerivedFiles(services, stored, checkpoint, isClean, damage);

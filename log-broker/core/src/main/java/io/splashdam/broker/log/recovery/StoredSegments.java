@@ -67,9 +67,13 @@ final class StoredSegments {
         }
     }
 
-    /** Returns a substitute for a lost checkpoint, with which the intact batches of the last segment are kept. */
-    CheckpointEntry guessCheckpoint(CheckpointEntry.Key key) {
-        long first = fileSizes.isEmpty() ? 0 : fileSizes.firstKey();
+    /**
+     * Returns a substitute for a lost checkpoint, with which the intact batches of the last segment are kept.
+     *
+     * @param isReplicated whether the leader tells the log start offset. The first segments may be lost too
+     */
+    CheckpointEntry guessCheckpoint(CheckpointEntry.Key key, boolean isReplicated) {
+        long first = fileSizes.isEmpty() || isReplicated ? 0 : fileSizes.firstKey();
         long last = fileSizes.isEmpty() ? 0 : fileSizes.lastKey();
         return new CheckpointEntry(key.topicId(), key.partition(), 0, last, first, last, 0, Digests.NONE, true);
     }

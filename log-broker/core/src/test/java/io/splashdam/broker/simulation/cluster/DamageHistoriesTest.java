@@ -112,6 +112,19 @@ class DamageHistoriesTest {
         assertThat(script.keysOn(1)).containsExactly(KEYS);
     }
 
+    /** A power failure can take a segment whose batches are still in the journal. */
+    @Test
+    void aNodeWithoutItsCheckpointDoesNotTakeItsFirstSegmentForTheStartOfTheLog() throws IOException {
+        Script script = script(Map.of());
+        script.commit(KEYS);
+        script.fail(1, KILL);
+
+        disk(script).lose("checkpoint");
+        disk(script).lose(segment(0));
+
+        assertNothingLost(script);
+    }
+
     @Test
     void aDamagedBatchInThePageCacheIsNotTakenForATornOne() throws IOException {
         Script script = script(Map.of("durability", "os"));
