@@ -30,7 +30,7 @@ final class CatchUp {
             PartitionImage state = Replicas.assignmentOf(id, image);
             if (state == null || !state.replicas().contains(image.nodeId())) {
                 pending.remove(id);
-            } else if (state.leader() != PartitionImage.NO_LEADER) {
+            } else if (state.isOnline()) {
                 if (state.isr().contains(image.nodeId())) {
                     pending.remove(id);
                 } else {

@@ -274,7 +274,7 @@ final class Replication implements MetadataListener, AutoCloseable {
         if (replica.isInSync() && !state.isRecovering()) {
             replica.log().damage().markInSync();
         }
-        uncleanRecovery.consider(replica, state, scheduler.nowMs());
+        uncleanRecovery.consider(replica, state);
     }
 
     private void follow(Partition closed, PartitionImage state, ReplicaSettings settings, long minFetchOffset) {

@@ -6,6 +6,7 @@ import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.ReplicaSettings;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.partition.Partition;
@@ -20,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,7 +47,9 @@ final class UncleanRecovery {
     /** The time for an active broker to describe its log, and for the controller to accept a successor. */
     private static final long RESPONSE_MS = 5_000;
 
-    private static final int MAX_LOGS_PER_REQUEST = 1_000;
+    /** Each one forces a file. */
+    private static final int MAX_HANDOVERS_PER_TICK = 100;
+
     private static final long INACTIVE = -1;
 
     private final DynamicBrokerConfig config;
@@ -62,6 +64,7 @@ final class UncleanRecovery {
     private final Map<Partition, Attempt> attempts = new LinkedHashMap<>();
     private final Set<Integer> askedBrokers = ConcurrentHashMap.newKeySet();
     private ClusterImage image;
+    private int handoversLeft;
 
     private record Response(long brokerEpoch, ReplicaLog log) {}
 
@@ -81,12 +84,12 @@ final class UncleanRecovery {
     }
 
     /** Starts the recovery of a replica that does not lead, if the partition depends on it. */
-    void consider(Partition replica, PartitionImage state, long nowMs) {
-        if (state.leader() != PartitionImage.NO_LEADER && !state.isRecovering()) {
+    void consider(Partition replica, PartitionImage state) {
+        if (state.isOnline()) {
             ledLast.remove(replica.log().id());
         }
         if (isNeeded(replica, state)) {
-            attempts.computeIfAbsent(replica, any -> new Attempt(replica, nowMs));
+            attempts.computeIfAbsent(replica, Attempt::new);
         } else {
             stepAside.setHandingOver(replica.log(), false);
         }
@@ -101,15 +104,15 @@ final class UncleanRecovery {
     /** Advances all recoveries, and asks the other brokers for the logs that are not known yet. */
     void tick(ClusterImage current, long nowMs) {
         image = current;
+        handoversLeft = MAX_HANDOVERS_PER_TICK;
         attempts.keySet().removeIf(each -> each.isClosed() || !isNeeded(each, stateOf(each)));
         Map<Integer, Map<TopicIdPartition, Attempt>> questions = new TreeMap<>();
         for (Attempt each : attempts.values()) {
             each.advance(nowMs);
             for (int broker : each.missing()) {
-                var asked = questions.computeIfAbsent(broker, any -> new HashMap<>());
-                if (asked.size() < MAX_LOGS_PER_REQUEST) {
-                    asked.put(each.replica.log().id(), each);
-                }
+                questions
+                        .computeIfAbsent(broker, any -> new HashMap<>())
+                        .put(each.replica.log().id(), each);
             }
         }
         questions.forEach(this::ask);
@@ -140,17 +143,16 @@ final class UncleanRecovery {
     /** Holds the recovery of one partition in one leader epoch, during which no replica changes its log. */
     private final class Attempt {
         private final Partition replica;
-        private final long startMs;
+
         private final Map<Integer, Response> responses = new ConcurrentHashMap<>();
-        private long giveUpMs;
+        private long startMs = Long.MAX_VALUE;
+        private long chosenMs = Long.MIN_VALUE;
         private boolean hasReportedWait;
         private @Nullable Map<Integer, Long> proposedIsr;
         private volatile boolean isProposing;
 
-        Attempt(Partition replica, long nowMs) {
+        Attempt(Partition replica) {
             this.replica = replica;
-            startMs = nowMs;
-            giveUpMs = nowMs + RESPONSE_MS;
         }
 
         /** Returns the other replicas whose current process has not described its log. */
@@ -161,16 +163,22 @@ final class UncleanRecovery {
         }
 
         void advance(long nowMs) {
+            startMs = Math.min(startMs, nowMs);
             PartitionImage state = stateOf(replica);
             responses.keySet().retainAll(state.replicas());
             responses.entrySet().removeIf(each -> each.getValue().brokerEpoch() != activeEpoch(each.getKey()));
             ReplicaSettings settings = ReplicaSettings.of(
                     config.current(),
                     Objects.requireNonNull(image.topic(replica.topicId())).configs());
-            if (replica.log().damage().isIncomplete()) {
-                seekSuccessor(state, state.requiredInSync(settings.minInSyncReplicas()), nowMs);
-            } else if (proposedIsr == null && !mustWait(settings, nowMs)) {
-                leadOrHandOver(nowMs);
+            try {
+                if (state.leader() == self) {
+                    whileElected(state, settings, nowMs);
+                } else {
+                    whileAwaited(state, settings, nowMs);
+                }
+            } catch (IOException e) {
+                // Appends and checkpoints report a full or failed disk.
+                log.debug("Could not continue the recovery of {}: {}", replica, FailureText.of(e));
             }
             if (proposedIsr != null && !isProposing) {
                 isProposing = true;
@@ -185,14 +193,65 @@ final class UncleanRecovery {
             }
         }
 
-        /** Nobody has accepted a loss if the controller has elected the last leader by itself, so that one waits longer. */
-        private boolean mustWait(ReplicaSettings settings, long nowMs) {
+        private void whileElected(PartitionImage state, ReplicaSettings settings, long nowMs) throws IOException {
+            LogDamage damage = replica.log().damage();
+            if (damage.isIncomplete()) {
+                // Without a successor it steps aside, so that an operator can elect another replica.
+                stepAside.setHandingOver(replica.log(), nowMs < Math.max(startMs, chosenMs) + RESPONSE_MS);
+                int successor = proposedIsr == null ? successor(state, settings) : self;
+                if (successor != self && !mustWait(false, settings, nowMs)) {
+                    damage.store();
+                    choose(successor, nowMs);
+                }
+            } else if (proposedIsr == null && !mustWait(wasLastLeader(), settings, nowMs) && handoversLeft > 0) {
+                int best = compare().mostAdvanced(wasLastLeader());
+                if (best != self) {
+                    handoversLeft--;
+                    stepAside.setHandingOver(replica.log(), true);
+                    // The proposal ends the recovery in the metadata, so a restart must not let this replica lead.
+                    damage.reportBehind();
+                }
+                choose(best, nowMs);
+            }
+        }
+
+        /** A replica that is only behind has been interrupted in its handover, or its successor has failed. */
+        private void whileAwaited(PartitionImage state, ReplicaSettings settings, long nowMs) throws IOException {
+            LogDamage damage = replica.log().damage();
+            boolean awaitsOther = state.eligibleLeaders().size() > 1 && !settings.allowsUncleanElection();
+            boolean isDue = activeEpoch(self) != INACTIVE
+                    && !(damage.isBehind() && (awaitsOther || mustWait(true, settings, nowMs)));
+            boolean hasSuccessor = successor(state, settings) != self;
+            stepAside.setHandingOver(replica.log(), isDue && hasSuccessor);
+            if (isDue && !hasSuccessor && damage.isBehind() && handoversLeft-- > 0) {
+                report(self);
+                damage.markComplete();
+                stepAside.wakeUp();
+            }
+        }
+
+        /** Returns this broker if its incomplete replica has no successor. */
+        private int successor(PartitionImage state, ReplicaSettings settings) {
+            int requiredCopies = state.requiredInSync(settings.minInSyncReplicas());
+            return replica.log().damage().isBehind()
+                    ? compare().mostAdvanced(wasLastLeader())
+                    : compare()
+                            .withAllCommitted(state.replicas().size(), requiredCopies)
+                            .orElse(self);
+        }
+
+        private boolean wasLastLeader() {
+            return ledLast.contains(replica.log().id());
+        }
+
+        /** @param isForAll whether to wait for brokers that are down, because nobody has accepted a loss */
+        private boolean mustWait(boolean isForAll, ReplicaSettings settings, long nowMs) {
             List<Integer> missing = missing();
-            if (!ledLast.contains(replica.log().id()) || settings.allowsUncleanElection()) {
+            if (!isForAll || settings.allowsUncleanElection()) {
                 return nowMs - startMs < RESPONSE_MS && missing.stream().anyMatch(id -> activeEpoch(id) != INACTIVE);
             }
             long timeoutMs = config.current().replication().uncleanRecoveryTimeoutMs();
-            if (!hasReportedWait && nowMs - startMs >= RESPONSE_MS) {
+            if (!hasReportedWait && !missing.isEmpty() && nowMs - startMs >= RESPONSE_MS) {
                 hasReportedWait = true;
                 log.warn(EventLine.of("leader.recovering")
                         .with("partition", replica)
@@ -207,36 +266,6 @@ final class UncleanRecovery {
             return nowMs - startMs < timeoutMs && !missing.isEmpty();
         }
 
-        private void leadOrHandOver(long nowMs) {
-            int best = compare().mostAdvanced(ledLast.contains(replica.log().id()));
-            if (best != self) {
-                stepAside.setHandingOver(replica.log(), true);
-                try {
-                    // The proposal ends the recovery in the metadata, so a restart must not let this replica lead.
-                    replica.log().damage().reportBehind();
-                } catch (IOException e) {
-                    log.debug("Could not hand over {}: {}", replica, FailureText.of(e));
-                    return;
-                }
-            }
-            choose(best, false, nowMs);
-        }
-
-        private void seekSuccessor(PartitionImage state, int requiredCopies, long nowMs) {
-            int replicas = state.replicas().size();
-            boolean isBehind = replica.log().damage().isBehind();
-            OptionalInt successor =
-                    isBehind ? compare().continuation(replicas) : compare().withAllCommitted(replicas, requiredCopies);
-            boolean isElected = state.leader() == self;
-            boolean isPossible = successor.isPresent()
-                    && activeEpoch(self) != INACTIVE
-                    && replica.log().damage().isStored();
-            stepAside.setHandingOver(replica.log(), isElected ? nowMs < giveUpMs : isPossible);
-            if (isElected && isPossible && proposedIsr == null) {
-                choose(successor.getAsInt(), !isBehind, nowMs);
-            }
-        }
-
         private LogComparison compare() {
             SortedMap<Integer, ReplicaLog> logs = new TreeMap<>(Map.of(self, replica.describeLog()));
             responses.forEach((id, response) -> logs.put(id, response.log()));
@@ -244,16 +273,21 @@ final class UncleanRecovery {
         }
 
         /** The controller refuses a successor that has restarted since its response (KIP-903). */
-        private void choose(int leader, boolean hasAllCommitted, long nowMs) {
+        private void choose(int leader, long nowMs) {
             Map<Integer, Long> isr = new LinkedHashMap<>(Map.of(self, IsrChange.ANY_EPOCH));
             isr.computeIfAbsent(
                     leader, id -> Objects.requireNonNull(responses.get(id)).brokerEpoch());
             proposedIsr = isr;
-            giveUpMs = nowMs + RESPONSE_MS;
-            log.warn(EventLine.of("leader.recovered")
+            chosenMs = nowMs;
+            report(leader);
+        }
+
+        private void report(int leader) {
+            LogDamage damage = replica.log().damage();
+            log.warn(EventLine.of("leader.chosen")
                     .with("partition", replica)
                     .with("leader", leader)
-                    .with("may.have.lost.records", !hasAllCommitted)
+                    .with("may.have.lost.records", damage.isBehind() || !damage.isIncomplete())
                     .with("logs", compare().logs())
                     .toString());
         }

@@ -35,6 +35,11 @@ public record PartitionImage(
         this(replicas, isr, leader, leaderEpoch, partitionEpoch, List.of(), List.of(), List.of(), List.of(), false);
     }
 
+    /** Returns whether there is a leader, and it has compared its log with the others if that was necessary. */
+    public boolean isOnline() {
+        return leader != NO_LEADER && !isRecovering;
+    }
+
     /** Returns whether the partition is offline, and the controller would elect this replica if it were available. */
     public boolean awaits(int replica) {
         List<Integer> outsideIsr = eligibleLeaders.isEmpty() ? lastKnownEligibleLeaders : eligibleLeaders;

@@ -31,6 +31,7 @@ public final class LogDamage {
     private static final Logger log = LoggerFactory.getLogger(LogDamage.class);
     private static final Pattern FORMAT = Pattern.compile(
             "incomplete=(true|false)\ndamaged=(\\d{1,18}|none)\ncutting=(\\d{1,18}|none)\nreason=(.*)\n");
+    // These two reasons are part of the format.
     private static final String OUTDATED = "the leader has compacted records that this replica has not fetched";
     private static final String BEHIND = "the replica was elected, but another one has later records";
     private static final State SOUND = new State(false, NONE, NONE, "");

@@ -112,7 +112,7 @@ public record LogMetrics(
     private long leaderless() {
         return image.get().topics().stream()
                 .flatMap(topic -> topic.assignment().stream())
-                .filter(state -> state.leader() == PartitionImage.NO_LEADER)
+                .filter(state -> !state.isOnline())
                 .count();
     }
 

@@ -179,6 +179,7 @@ public final class Partition {
                 log.damage().hasBeenInSync() && isDurable() ? ReplicaLog.State.COMPLETE : ReplicaLog.State.UNCERTAIN;
         return new ReplicaLog(
                 log.damage().isIncomplete() ? ReplicaLog.State.INCOMPLETE : state,
+                highWatermark(),
                 flushedEnd(),
                 log.epochs().known());
     }

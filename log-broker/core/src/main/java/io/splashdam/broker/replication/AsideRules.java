@@ -65,12 +65,8 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
     }
 
     private boolean isLastResort(boolean hasRecords) {
-        boolean isLastLeader = state.isr().isEmpty()
-                && state.eligibleLeaders().isEmpty()
-                && state.lastKnownEligibleLeaders().contains(self);
-        return isInSync()
-                || (state.isr().isEmpty() && state.eligibleLeaders().contains(self))
-                || (hasRecords && (isLastLeader || isAside()));
+        boolean isEligible = isInSync() || state.eligibleLeaders().contains(self);
+        return (state.awaits(self) && (isEligible || hasRecords)) || (hasRecords && isAside());
     }
 
     /**
@@ -111,6 +107,6 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
 
     /** Returns whether another replica leads. */
     public boolean hasOtherLeader() {
-        return state.leader() != PartitionImage.NO_LEADER && state.leader() != self && !state.isRecovering();
+        return state.isOnline() && state.leader() != self;
     }
 }

@@ -146,7 +146,10 @@ public final class InSyncReplicas {
         if (!refused.isEmpty()) {
             Collections.rotate(smaller, 1);
         }
-        return smaller.equals(state.isr()) && !hasObsoleteEligibleLeaders() ? null : propose(smaller);
+        // A single replica leads at once after an unclean election. Any proposal ends its recovery (KIP-704).
+        return smaller.equals(state.isr()) && !state.isRecovering() && !hasObsoleteEligibleLeaders()
+                ? null
+                : propose(smaller);
     }
 
     /**

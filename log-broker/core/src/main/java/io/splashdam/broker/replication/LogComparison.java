@@ -1,11 +1,10 @@
 package io.splashdam.broker.replication;
 
 import io.splashdam.broker.replication.ReplicaLog.State;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.SortedMap;
-import java.util.function.Predicate;
 
 /**
  * Chooses the leader of a partition that has no eligible one, by the logs of its replicas (ADR 84).
@@ -21,8 +20,14 @@ public record LogComparison(int self, SortedMap<Integer, ReplicaLog> logs) {
      *     records, even if they are of a later epoch
      */
     public int mostAdvanced(boolean wasLastLeader) {
-        return mostAdvanced(each -> !wasLastLeader || logOf(self).isPrefixOf(each))
-                .orElse(self);
+        int best = self;
+        for (int id : candidates()) {
+            if (logOf(best).isBehind(logOf(id))
+                    && (!wasLastLeader || logOf(self).isPrefixOf(logOf(id)))) {
+                best = id;
+            }
+        }
+        return best;
     }
 
     /**
@@ -30,38 +35,25 @@ public record LogComparison(int self, SortedMap<Integer, ReplicaLog> logs) {
      * so one is enough if fewer than that many can have had a record that it lacks.
      */
     public OptionalInt withAllCommitted(int replicas, int requiredCopies) {
-        OptionalInt best = mostAdvanced(each -> true);
-        if (best.isEmpty()) {
-            return best;
-        }
-        long covered = logs.values().stream()
-                .filter(each -> each.state() == State.COMPLETE && each.isPrefixOf(logOf(best.getAsInt())))
-                .count();
-        return replicas - covered < requiredCopies ? best : OptionalInt.empty();
-    }
-
-    /**
-     * Returns the replica that continues this one, after an interrupted handover. Returns none while another one may
-     * have later records.
-     */
-    public OptionalInt continuation(int replicas) {
-        long usable = logs.values().stream()
-                .filter(each -> each.state() != State.INCOMPLETE)
-                .count();
-        return usable == replicas - 1 ? mostAdvanced(logOf(self)::isPrefixOf) : OptionalInt.empty();
-    }
-
-    private OptionalInt mostAdvanced(Predicate<ReplicaLog> isCandidate) {
-        OptionalInt best = logOf(self).state() == State.INCOMPLETE ? OptionalInt.empty() : OptionalInt.of(self);
-        for (Map.Entry<Integer, ReplicaLog> each : logs.entrySet()) {
-            ReplicaLog log = each.getValue();
-            if (log.state() != State.INCOMPLETE
-                    && isCandidate.test(log)
-                    && (best.isEmpty() || logOf(best.getAsInt()).isBehind(log))) {
-                best = OptionalInt.of(each.getKey());
+        for (int id : candidates()) {
+            ReplicaLog candidate = logOf(id);
+            long contained = logs.values().stream()
+                    .filter(each -> each.state() == State.COMPLETE && each.isPrefixOf(candidate))
+                    .count();
+            // Earlier records may have been committed with a lower min.insync.replicas.
+            boolean isLongEnough =
+                    logs.values().stream().allMatch(each -> each.highWatermark() <= candidate.endOffset());
+            if (replicas - contained < requiredCopies && isLongEnough) {
+                return OptionalInt.of(id);
             }
         }
-        return best;
+        return OptionalInt.empty();
+    }
+
+    private List<Integer> candidates() {
+        return logs.keySet().stream()
+                .filter(id -> logOf(id).state() != State.INCOMPLETE)
+                .toList();
     }
 
     private ReplicaLog logOf(int id) {

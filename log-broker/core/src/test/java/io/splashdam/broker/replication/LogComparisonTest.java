@@ -9,7 +9,7 @@ import io.splashdam.broker.log.LeaderEpochs;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Compares logs on broker 1. Each digit of a log is the leader epoch of a record. */
+/** Compares logs on broker 1. Each digit is the leader epoch of a record, and a bar is the high watermark. */
 class LogComparisonTest {
     @Test
     void onlyTheLastLeaderPrefersItsRecordsToThoseOfALaterEpoch() {
@@ -17,6 +17,21 @@ class LogComparisonTest {
 
         assertThat(diverged.mostAdvanced(true)).isEqualTo(1);
         assertThat(diverged.mostAdvanced(false)).isEqualTo(2);
+    }
+
+    @Test
+    void committedRecordsArePreferredToThoseOfALaterEpoch() {
+        assertThat(compare(log(UNCERTAIN, ""), log(COMPLETE, "0|1"), log(COMPLETE, "000|"))
+                        .mostAdvanced(true))
+                .isEqualTo(3);
+        assertThat(compare(log(COMPLETE, "000|"), log(COMPLETE, "0|1")).mostAdvanced(false))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aSuccessorMustReachEveryHighWatermark() {
+        assertThat(compare(log(INCOMPLETE, "11|"), log(COMPLETE, "1")).withAllCommitted(2, 2))
+                .isEmpty();
     }
 
     @Test
@@ -50,11 +65,12 @@ class LogComparisonTest {
         return new LogComparison(1, byBroker);
     }
 
-    private static ReplicaLog log(ReplicaLog.State state, String records) {
+    private static ReplicaLog log(ReplicaLog.State state, String text) {
+        String records = text.replace("|", "");
         LeaderEpochs epochs = LeaderEpochs.NONE;
         for (int offset = 0; offset < records.length(); offset++) {
             epochs = epochs.assign(records.charAt(offset) - '0', offset);
         }
-        return new ReplicaLog(state, records.length(), epochs);
+        return new ReplicaLog(state, Math.max(0, text.indexOf('|')), records.length(), epochs);
     }
 }

@@ -11,6 +11,9 @@ import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.replication.ReplicaLog;
 import io.splashdam.server.wire.RequestedTopic;
 import io.splashdam.server.wire.TaggedFields;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
@@ -36,6 +39,7 @@ record OffsetForLeaderEpoch(PartitionLookup lookup) implements RequestHandler<Of
         Permissions permissions = requestContext.permissions();
 
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
+        Set<Partition> described = new HashSet<>();
         for (OffsetForLeaderTopic topic : request.topics()) {
             OffsetForLeaderTopicResult result = new OffsetForLeaderTopicResult().setTopic(topic.topic());
             boolean isAllowed = permissions.allowsCluster(AclOperation.CLUSTER_ACTION)
@@ -50,7 +54,7 @@ record OffsetForLeaderEpoch(PartitionLookup lookup) implements RequestHandler<Of
                 } else if (topicId != null
                         && lookup.controlPlane() != null
                         && permissions.allowsCluster(AclOperation.CLUSTER_ACTION)) {
-                    result.partitions().add(logOf(topic.topic(), new String(topicId, UTF_8), wanted));
+                    result.partitions().add(logOf(topic.topic(), topicId, wanted, described));
                 } else {
                     result.partitions().add(endOf(topic.topic(), wanted));
                 }
@@ -60,10 +64,13 @@ record OffsetForLeaderEpoch(PartitionLookup lookup) implements RequestHandler<Of
         return Futures.completed(response);
     }
 
-    /** The field is empty if this broker has other metadata than the caller, which then asks again. */
-    private EpochEndOffset logOf(String topic, String topicId, OffsetForLeaderPartition wanted) {
+    /** The field is empty for a repeated partition, and if this broker has other metadata than the caller. */
+    private EpochEndOffset logOf(
+            String topic, byte[] topicId, OffsetForLeaderPartition wanted, Set<Partition> described) {
         Partition replica = lookup.replica(RequestedTopic.named(topic), wanted.partition());
-        ReplicaLog log = replica != null && replica.topicId().toString().equals(topicId)
+        ReplicaLog log = replica != null
+                        && described.add(replica)
+                        && Arrays.equals(replica.topicId().toString().getBytes(UTF_8), topicId)
                 ? replica.describeLog(wanted.currentLeaderEpoch())
                 : null;
         EpochEndOffset response = new EpochEndOffset().setPartition(wanted.partition());

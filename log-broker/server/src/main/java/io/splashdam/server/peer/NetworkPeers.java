@@ -27,6 +27,7 @@ import io.splashdam.server.login.ClientSecurity;
 import io.splashdam.server.login.NodeAuthentication;
 import io.splashdam.server.net.Buffers;
 import io.splashdam.server.net.EventLoops;
+import io.splashdam.server.wire.TaggedFields;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -47,7 +48,6 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to other brokers at the addresses that the metadata has for them. Thread-safe. */
@@ -137,11 +137,10 @@ public final class NetworkPeers implements Peers, Supervised {
     @Override
     public CompletableFuture<OptionalLong> wallClockOf(int brokerId) {
         var request = new DescribeClusterRequestData();
-        request.unknownTaggedFields().add(new RawTaggedField(WALL_CLOCK_TAG, new byte[0]));
+        TaggedFields.add(request, WALL_CLOCK_TAG, new byte[0]);
         return send(brokerId, request, (short) 0)
-                .thenApply(response -> response.unknownTaggedFields().stream()
-                        .filter(field -> field.tag() == WALL_CLOCK_TAG)
-                        .mapToLong(field -> ByteBuffer.wrap(field.data()).getLong())
+                .thenApply(response -> TaggedFields.find(response, WALL_CLOCK_TAG).stream()
+                        .mapToLong(field -> ByteBuffer.wrap(field).getLong())
                         .findAny());
     }
 

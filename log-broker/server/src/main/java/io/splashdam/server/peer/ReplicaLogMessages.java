@@ -9,6 +9,7 @@ import io.splashdam.server.wire.TaggedFields;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
@@ -42,17 +43,17 @@ final class ReplicaLogMessages {
     /** Apache Kafka omits the field. An empty one means that the broker has other metadata. */
     static Map<TopicIdPartition, ReplicaLog> logs(
             Set<TopicIdPartition> asked, OffsetForLeaderEpochResponseData response) {
+        Map<String, UUID> topicIds = new HashMap<>();
+        asked.forEach(id -> topicIds.put(id.topic(), id.topicId()));
         Map<TopicIdPartition, ReplicaLog> logs = new HashMap<>();
-        for (TopicIdPartition id : asked) {
-            byte[] field = response.topics().find(id.topic()).partitions().stream()
-                    .filter(each -> each.partition() == id.partition())
-                    .findFirst()
-                    .flatMap(each -> TaggedFields.find(each, Peers.REPLICA_LOG_TAG))
-                    .orElseGet(ReplicaLog.UNKNOWN::encode);
-            if (field.length > 0) {
-                logs.put(id, ReplicaLog.decode(field));
+        topicIds.forEach((topic, topicId) -> {
+            for (var each : response.topics().find(topic).partitions()) {
+                byte[] field = TaggedFields.find(each, Peers.REPLICA_LOG_TAG).orElseGet(ReplicaLog.UNKNOWN::encode);
+                if (field.length > 0) {
+                    logs.put(new TopicIdPartition(topicId, topic, each.partition()), ReplicaLog.decode(field));
+                }
             }
-        }
+        });
         return logs;
     }
 }

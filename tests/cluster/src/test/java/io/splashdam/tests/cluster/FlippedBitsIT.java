@@ -124,6 +124,6 @@ class FlippedBitsIT extends ClusterFixture {
 
         assertAllReplicasHave(sound);
         assertThat(cluster.node(1).log() + cluster.node(2).log())
-                .contains("event=leader.recovered partition=orders-0 leader=2");
+                .contains("event=leader.chosen partition=orders-0 leader=2");
     }
 }

@@ -22,17 +22,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The file, position and journal id state where the entry was written. They exclude bytes that only look like an
  * entry, for example a copy of a journal inside a record. The generation increases with each recovery and excludes
- * older entries that recovery has discarded. Such an entry may be intact itself but refer to batches that were lost.
+ * older entries that recovery has discarded. Such an entry may be intact itself but refer to batches that were lost. The
+ * field "forced" has the previous sequence number, which helps to recognize a damaged header.
  *
  * @param place where the entry was written
  * @param sequence the sequence number of the entry
- * @param forced the highest sequence number known to be on the disk when the entry was written
  * @param bytes the size of the entry
  * @param parts the batches in the entry, grouped by log
  * @param content the whole entry
  */
-public record JournalEntry(
-        EntryPosition place, long sequence, long forced, int bytes, List<Part> parts, ByteBuffer content) {
+public record JournalEntry(EntryPosition place, long sequence, int bytes, List<Part> parts, ByteBuffer content) {
     /** The ASCII characters "SDJE". */
     static final int MAGIC = 0x53444a45;
 
@@ -123,7 +122,7 @@ public record JournalEntry(
     }
 
     JournalEntry withContent(ByteBuffer whole) {
-        return new JournalEntry(place, sequence, forced, bytes, parts, whole);
+        return new JournalEntry(place, sequence, bytes, parts, whole);
     }
 
     /**
@@ -149,12 +148,12 @@ public record JournalEntry(
             return null;
         }
         long sequence = header.getLong();
-        long forced = header.getLong();
+        header.position(PARTS_AT);
         List<Part> parts = decodeParts(header, header.getInt());
         long inlineBytes =
                 parts.stream().filter(Part::isInline).mapToLong(Part::bytes).sum();
         return header.position() + inlineBytes == bytes
-                ? new JournalEntry(place, sequence, forced, bytes, parts, header)
+                ? new JournalEntry(place, sequence, bytes, parts, header)
                 : null;
     }
 

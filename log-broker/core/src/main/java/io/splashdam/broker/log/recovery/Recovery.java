@@ -129,7 +129,6 @@ public final class Recovery {
     }
 
     private void replay(JournalScan journal) throws IOException {
-
         Set<LogRecovery> unconfirmed = new LinkedHashSet<>();
         CorruptLogException gap = null;
         long lastLost = 0;

@@ -51,17 +51,25 @@ final class PartitionHistory {
         boolean isHandedOver =
                 leaders != null && leaders.damage().isBehind() && !state.isr().containsAll(next.isr());
         boolean isDecided = next.isRecovering() ? next.replicas().size() == 1 : state.isRecovering() || isHandedOver;
-        if (isDecided
-                && (isUncleanRequested || !damaged.isEmpty())
-                && next.replicas().stream().noneMatch(this::hasAllCommitted)) {
+        state = next;
+        if (isDecided) {
+            onCompared();
+        }
+    }
+
+    /** Notes that a replica has chosen the leader by comparing the logs. */
+    void onCompared() {
+        if ((isUncleanRequested || !damaged.isEmpty())
+                && state.replicas().stream().noneMatch(this::hasAllCommitted)) {
             isProtected = false;
         }
-        state = next;
     }
 
     private boolean hasAllCommitted(int broker) {
         PartitionLog log = logs.get(broker);
-        if (log == null || log.damage().isIncomplete() || log.endOffset() < committed.promisedEnd()) {
+        if (log == null
+                || (log.damage().isIncomplete() && !log.damage().isBehind())
+                || log.endOffset() < committed.promisedEnd()) {
             return false;
         }
         return committed.end() <= log.startOffset()
@@ -79,6 +87,7 @@ final class PartitionHistory {
         if (failure == Machine.Failure.DISK_LOSS || (failure == Machine.Failure.POWER_LOSS && isOs())) {
             damaged.add(broker);
             durableEnds.remove(broker);
+            logs.remove(broker);
         }
     }
 

@@ -7,8 +7,10 @@ import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchView;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the invariants for the replicas of one broker process. It reads a log again only after it has been rewritten. */
@@ -28,6 +30,7 @@ final class ReplicaObserver {
     private final int brokerId;
     private final Map<PartitionLog, Checked> checked = new HashMap<>();
     private final Map<PartitionLog, Checked> unreadable = new HashMap<>();
+    private final Set<PartitionLog> behind = new HashSet<>();
 
     /** The values that the invariants depend on. */
     private record Checked(
@@ -64,6 +67,11 @@ final class ReplicaObserver {
             Checked before = checked.get(replica.log());
             Checked now = Checked.of(
                     replica, before == null ? history.of(replica.log().id()) : before.partition());
+            if (replica.log().damage().isBehind()) {
+                behind.add(replica.log());
+            } else if (behind.remove(replica.log()) && now.partition().state().awaits(brokerId)) {
+                now.partition().onCompared();
+            }
             if (!now.equals(before) && !now.equals(unreadable.get(replica.log()))) {
                 try {
                     now.partition().logs.put(brokerId, replica.log());

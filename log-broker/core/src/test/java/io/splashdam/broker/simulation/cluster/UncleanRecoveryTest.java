@@ -103,6 +103,22 @@ class UncleanRecoveryTest {
         assertThat(script.keysOn(2)).containsExactly("a", "b", "c");
     }
 
+    @Test
+    void aReplicaLeadsItselfIfItsSuccessorDoesNotReturnInTime() {
+        startInDoubt(3);
+        script.start(2);
+        script.partition.onUncleanRequest();
+        script.controller.electUncleanLeader(script.partition.id);
+        Runnable late = script.holdIsrRequest();
+        script.fail(3, DISK_LOSS);
+        script.fail(1, DISK_LOSS);
+        late.run();
+
+        script.cluster.time.runFor(300_000);
+
+        script.awaitLeader(2);
+    }
+
     /** The last journal entry looks torn, but the segment has its batch. */
     private void startInDoubt(int broker) {
         SimulatedDisk disk = script.cluster.machine(broker).disk();

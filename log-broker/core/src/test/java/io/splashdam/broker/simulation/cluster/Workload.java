@@ -197,7 +197,7 @@ final class Workload {
         }
     }
 
-    /** No operator is needed if one replica has lost records, and the logs of the others agree. */
+    /** No operator is needed after an interrupted handover, or if one replica has lost records, and the logs of the others agree. */
     private boolean isRecoverable(PartitionHistory partition, List<Integer> awaited) {
         PartitionImage state = partition.state();
         SortedMap<Integer, ReplicaLog> logs = new TreeMap<>();
@@ -210,9 +210,15 @@ final class Workload {
         }
         return awaited.stream()
                 .filter(id -> logs.containsKey(id) && logs.get(id).state() == ReplicaLog.State.INCOMPLETE)
-                .anyMatch(id -> new LogComparison(id, logs)
-                        .withAllCommitted(logs.size(), partition.requiredInSync())
-                        .isPresent());
+                .anyMatch(id -> (awaited.size() == 1
+                                && cluster.machine(id)
+                                        .replica(partition.id)
+                                        .log()
+                                        .damage()
+                                        .isBehind())
+                        || new LogComparison(id, logs)
+                                .withAllCommitted(logs.size(), partition.requiredInSync())
+                                .isPresent());
     }
 
     private boolean refusesToLead(int broker, PartitionHistory partition) {
