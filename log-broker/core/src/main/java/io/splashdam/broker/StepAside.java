@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 final class StepAside {
     private static final long RETRY_MS = 250;
 
+    /** A leader that hands a partition over has done so after this time. */
+    private static final long HANDOVER_MS = 2 * UncleanRecovery.RESPONSE_MS;
+
     private final Partitions partitions;
     private final AsideChannel controller;
     private final Scheduler scheduler;
@@ -39,6 +42,7 @@ final class StepAside {
     private final Map<PartitionLog, Copy> copies = new HashMap<>();
     private final Set<PartitionLog> wereAside = new HashSet<>();
     private final Set<PartitionLog> handingOver = new HashSet<>();
+private final Map<Partition, Long> ledSinceMs = new HashMap<>();
     private ClusterImage image;
     private boolean isScheduled;
 
@@ -130,6 +134,7 @@ final class StepAside {
         copies.keySet().removeIf(log -> log.isDeleted() || log.damage().isSound());
         wereAside.removeIf(PartitionLog::isDeleted);
         handingOver.removeIf(PartitionLog::isDeleted);
+ledSinceMs.keySet().removeIf(Partition::isClosed);
         isScheduled = !causes.isEmpty();
         for (Partition each : partitions.all()) {
             AsideRules rules = rulesOf(each);
@@ -173,7 +178,7 @@ final class StepAside {
     private Condition conditionOf(Partition replica, AsideRules rules) {
         LogDamage damage = replica.log().damage();
         if (!damage.isIncomplete()) {
-            return damage.isDamaged() ? Condition.HINDERED : byCauses();
+            return damage.isDamaged() && !mayBeSuccessor(replica, rules) ? Condition.HINDERED : byCauses();
         }
         if (handingOver.contains(replica.log())) {
             return Condition.HANDING_OVER;
@@ -187,6 +192,12 @@ final class StepAside {
         return isCopied ? Condition.COPIED : Condition.INCOMPLETE;
     }
 
+    /** A damaged log can be the longest one. It then must not rely on the leader, which is about to hand over to it. */
+    private boolean mayBeSuccessor(Partition replica, AsideRules rules) {
+        long nowMs = scheduler.nowMs();
+        return replica.wasCompared() && rules.hasOtherLeader() && nowMs - ledSinceMs.computeIfAbsent(replica, any -> nowMs) < HANDOVER_MS;
+    }
+
     /** Returns whether another broker leads the partition of a replica. */
     synchronized boolean hasOtherLeader(Partition replica) {
         AsideRules rules = rulesOf(replica);
@@ -196,7 +207,7 @@ final class StepAside {
     /** Returns whether another replica has taken over, so that the damaged part of a log may be set aside. */
     synchronized boolean isRelieved(Partition replica) {
         AsideRules rules = rulesOf(replica);
-        return rules != null && rules.isAside() && !rules.isInSync() && rules.hasOtherLeader();
+        return rules != null && rules.isAside() && !rules.isInSync() && rules.hasOtherLeader() && !mayBeSuccessor(replica, rules);
     }
 
     /** Sets whether an incomplete replica is to be elected, so that it can add a successor to the ISR. */

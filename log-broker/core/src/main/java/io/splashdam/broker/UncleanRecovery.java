@@ -45,7 +45,7 @@ final class UncleanRecovery {
     private static final Logger log = LoggerFactory.getLogger(UncleanRecovery.class);
 
     /** The time for an active broker to describe its log, and for the controller to accept a successor. */
-    private static final long RESPONSE_MS = 5_000;
+    static final long RESPONSE_MS = 5_000;
 
     /** Each one forces a file. */
     private static final int MAX_HANDOVERS_PER_TICK = 100;

@@ -239,6 +239,10 @@ public final class PartitionLog {
      * Returns the end of the readable part. In a failed log only records below the checkpoint are known to be intact.
      */
     private long readableEnd(LogEnd seen, long offset) throws IOException {
+        if (damage.isIncomplete() && damage.isDamaged()) {
+            // Recovery may not know all its gaps, and consumers can read from followers.
+            throw new CorruptLogException(directory(), 0, offset, "the log is read again after its repair");
+        }
         IOException failed = failure;
         if (failed == null) {
             return seen.offset();

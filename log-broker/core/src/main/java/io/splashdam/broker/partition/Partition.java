@@ -48,6 +48,7 @@ public final class Partition {
     private volatile boolean isInSync;
     private volatile boolean isUnderReplicated;
     private volatile boolean wasRead;
+private volatile boolean wasCompared;
     private volatile boolean closed;
 
     /** Creates the partition of a single node. All records of a recovered log are durable, so they are committed. */
@@ -186,8 +187,17 @@ public final class Partition {
 
     /** Describes the log to another broker. Returns null in another leader epoch, in which the log may change. */
     public @Nullable ReplicaLog describeLog(int currentLeaderEpoch) {
+        if (currentLeaderEpoch != leaderEpoch) {
+            return null;
+        }
+        wasCompared = true;
         ReplicaLog described = describeLog();
-        return currentLeaderEpoch == leaderEpoch && !closed ? described : null;
+        return closed ? null : described;
+    }
+
+    /** Returns whether another broker has asked for the log in this epoch, and so may hand the partition over to it. */
+    public boolean wasCompared() {
+        return wasCompared;
     }
 
     /** Sets the listener for appended and read records. There is only one. */

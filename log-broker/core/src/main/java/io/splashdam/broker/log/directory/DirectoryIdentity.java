@@ -50,10 +50,7 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
     static DirectoryIdentity of(Disk disk, LogDirectoryConfig config, RandomGenerator random) throws IOException {
         ByteBuffer bytes = LogFiles.read(disk, FILE);
         String text = StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
-        // The first builds wrote no checksum.
-        boolean isIntact = text.contains(CheckedText.KEY)
-                ? CheckedText.decode(bytes) != null
-                : text.contains("journal.id=") && text.endsWith("\n");
+        boolean isIntact = CheckedText.decode(bytes) != null;
         if (isIntact || !text.isEmpty() && !config.isReplicated()) {
             DirectoryIdentity stored = read(disk, text, config);
             if (!isIntact) {

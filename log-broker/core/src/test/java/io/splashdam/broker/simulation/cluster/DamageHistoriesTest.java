@@ -1,5 +1,6 @@
 package io.splashdam.broker.simulation.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static io.splashdam.broker.simulation.cluster.Machine.Failure.KILL;
 import static io.splashdam.broker.simulation.cluster.Machine.Failure.POWER_LOSS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -121,6 +122,19 @@ class DamageHistoriesTest {
 
         disk(script).lose("checkpoint");
         disk(script).lose(segment(0));
+
+        assertNothingLost(script);
+    }
+
+    @Test
+    void anIdentityWithADamagedChecksumLineIsRebuilt() throws IOException {
+        Script script = script(Map.of());
+        script.commit(KEYS);
+        script.fail(1, KILL);
+        String text = UTF_8.decode(LogFiles.read(disk(script), "splashdam.properties")).toString();
+
+        disk(script).flip("splashdam.properties", text.indexOf("checksum"), 1);
+        disk(script).flip("splashdam.properties", text.indexOf("node.id"), 1);
 
         assertNothingLost(script);
     }

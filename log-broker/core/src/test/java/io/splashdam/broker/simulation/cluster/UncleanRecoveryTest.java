@@ -58,6 +58,20 @@ class UncleanRecoveryTest {
     }
 
     @Test
+    void aDamagedSuccessorDoesNotSetItsLogAside() throws IOException {
+        startInDoubt(3);
+        script.replica(3).log().damage().report(0, "test");
+        script.fail(1, DISK_LOSS);
+        script.start(2);
+        script.start(1);
+        script.cluster.machine(1).setMetadataLag(2_000);
+
+        script.heal();
+
+        assertThat(script.keysOn(3)).containsExactly("a", "b", "c");
+    }
+
+    @Test
     void theLastLeaderLeadsWithoutAReplicaThatDoesNotReturnInTime() throws IOException {
         startInDoubt(3);
         script.fail(3, KILL);
