@@ -1,5 +1,6 @@
 package io.splashdam.broker.partition;
 
+import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.log.CleaningSnapshot;
@@ -176,13 +177,14 @@ private volatile boolean wasCompared;
 
     /** Describes the log for a comparison with other replicas. */
     public ReplicaLog describeLog() {
-        ReplicaLog.State state =
-                log.damage().hasBeenInSync() && isDurable() ? ReplicaLog.State.COMPLETE : ReplicaLog.State.UNCERTAIN;
-        return new ReplicaLog(
-                log.damage().isIncomplete() ? ReplicaLog.State.INCOMPLETE : state,
-                highWatermark(),
-                flushedEnd(),
-                log.epochs().known());
+        LogDamage damage = log.damage();
+        ReplicaLog.State state = ReplicaLog.State.UNCERTAIN;
+        if (damage.isIncomplete() && !damage.isBehind()) {
+            state = ReplicaLog.State.INCOMPLETE;
+        } else if (!damage.isBehind() && damage.hasBeenInSync() && isDurable()) {
+            state = ReplicaLog.State.COMPLETE;
+        }
+        return new ReplicaLog(state, highWatermark(), flushedEnd(), log.epochs().known());
     }
 
     /** Describes the log to another broker. Returns null in another leader epoch, in which the log may change. */

@@ -50,7 +50,8 @@ public record LogComparison(int self, SortedMap<Integer, ReplicaLog> logs) {
         return OptionalInt.empty();
     }
 
-    private List<Integer> candidates() {
+    /** Returns the replicas that have responded and can lead. */
+public List<Integer> candidates() {
         return logs.keySet().stream()
                 .filter(id -> logOf(id).state() != State.INCOMPLETE)
                 .toList();

@@ -209,14 +209,8 @@ final class Workload {
             logs.put(id, replica.describeLog());
         }
         return awaited.stream()
-                .filter(id -> logs.containsKey(id) && logs.get(id).state() == ReplicaLog.State.INCOMPLETE)
-                .anyMatch(id -> (awaited.size() == 1
-                                && cluster.machine(id)
-                                        .replica(partition.id)
-                                        .log()
-                                        .damage()
-                                        .isBehind())
-                        || new LogComparison(id, logs)
+                .filter(id -> logs.containsKey(id) && cluster.machine(id).replica(partition.id).log().damage().isIncomplete())
+                .anyMatch(id -> logs.get(id).state() != ReplicaLog.State.INCOMPLETE ? new LogComparison(id, logs).candidates().containsAll(awaited) : new LogComparison(id, logs)
                                 .withAllCommitted(logs.size(), partition.requiredInSync())
                                 .isPresent());
     }
