@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ class SecureIT {
             assertThat(splashdam
                             .broker()
                             .authentication()
-                            .verifyPassword("admin", "found")
+                            .verifyPassword(InetAddress.getLoopbackAddress(), "admin", "found")
                             .join())
                     .isTrue();
         }

@@ -5,6 +5,7 @@ import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricSource;
+import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +23,7 @@ public interface Authentication extends MetricSource, AutoCloseable {
     }
 
     /** Verifies the password of a SCRAM user without blocking. Fails if too many verifications are waiting. */
-    default CompletableFuture<Boolean> verifyPassword(String user, String password) {
+    default CompletableFuture<Boolean> verifyPassword(InetAddress from, String user, String password) {
         return CompletableFuture.completedFuture(false);
     }
 

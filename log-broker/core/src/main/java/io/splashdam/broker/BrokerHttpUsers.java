@@ -34,7 +34,7 @@ record BrokerHttpUsers(
         }
         try {
             if (authentication
-                    .verifyPassword(login.user(), login.password())
+                    .verifyPassword(peer, login.user(), login.password())
                     .orTimeout(MAX_VERIFICATION_SECONDS, TimeUnit.SECONDS)
                     .join()) {
                 return allows("User:" + login.user(), peer) ? Verdict.ALLOWED : Verdict.DENIED;

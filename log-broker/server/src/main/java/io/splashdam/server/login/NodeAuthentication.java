@@ -22,29 +22,30 @@ import io.splashdam.server.sasl.PlainExchange;
 import io.splashdam.server.sasl.ScramExchange;
 import io.splashdam.server.sasl.ServerExchange;
 import io.splashdam.server.sasl.Users;
+import io.splashdam.server.sasl.Verifiers;
 import io.splashdam.server.tls.ReloadingTls;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /** Owns the certificates, the users and the threads that the listeners of a broker or controller share. Thread-safe. */
 public final class NodeAuthentication implements Authentication {
-    private static final int MAX_WAITING_VERIFICATIONS = 256;
     private static final double MS_PER_DAY = 86_400_000;
 
     private final DynamicBrokerConfig config;
@@ -54,7 +55,8 @@ public final class NodeAuthentication implements Authentication {
     private final Map<String, ReloadingTls> tlsByListener = new ConcurrentHashMap<>();
     private final Map<String, LoginAudit> auditByListener = new ConcurrentHashMap<>();
     private final List<LoginGate> gates = new CopyOnWriteArrayList<>();
-    private final ExecutorService verifiers;
+    private final ExecutorService verifierThreads;
+    private final Verifiers verifiers;
     private final Users users;
 
     /** Has two threads, so that a slow issuer of tokens does not delay new certificates. */
@@ -75,13 +77,8 @@ public final class NodeAuthentication implements Authentication {
         this.audit = audit;
         this.clock = clock;
         int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 4);
-        verifiers = new ThreadPoolExecutor(
-                threads,
-                threads,
-                0,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING_VERIFICATIONS),
-                new DefaultThreadFactory("splashdam-login", true));
+        verifierThreads = Executors.newFixedThreadPool(threads, new DefaultThreadFactory("splashdam-login", true));
+        verifiers = new Verifiers(verifierThreads);
         users = new Users(verifiers, random);
         if (settings().isEnabled()) {
             int intervalMs = settings().reloadIntervalMs();
@@ -117,12 +114,13 @@ public final class NodeAuthentication implements Authentication {
         }
     }
 
-    private Function<String, ServerExchange> exchanges(SaslConfig sasl) {
+    private BiFunction<String, InetAddress, ServerExchange> exchanges(SaslConfig sasl) {
         OAuthConfig oauth = sasl.oauth();
-        ServerExchange tokens = oauth == null ? null : new BearerTokens(oauth, verifiers, background, clock);
-        return mechanism -> switch (mechanism) {
-            case SaslConfig.PLAIN -> new PlainExchange(users, sasl.fixedUsers());
-            case SaslConfig.OAUTHBEARER -> Objects.requireNonNull(tokens);
+        BearerTokens tokens = oauth == null ? null : new BearerTokens(oauth, verifiers, background, clock);
+        return (mechanism, from) -> switch (mechanism) {
+            case SaslConfig.PLAIN -> new PlainExchange(users, from, sasl.fixedUsers());
+            case SaslConfig.OAUTHBEARER ->
+                message -> Objects.requireNonNull(tokens).evaluate(from, message);
             default -> new ScramExchange(mechanism, users, random);
         };
     }
@@ -191,8 +189,8 @@ public final class NodeAuthentication implements Authentication {
     }
 
     @Override
-    public CompletableFuture<Boolean> verifyPassword(String user, String password) {
-        return users.verify(user, password, Map.of()).thenApply(ServerExchange.Accepted.class::isInstance);
+    public CompletableFuture<Boolean> verifyPassword(InetAddress from, String user, String password) {
+        return users.verify(from, user, password, Map.of()).thenApply(ServerExchange.Accepted.class::isInstance);
     }
 
     @Override
@@ -229,6 +227,6 @@ public final class NodeAuthentication implements Authentication {
     @Override
     public void close() {
         background.shutdown();
-        verifiers.shutdownNow();
+        verifierThreads.shutdownNow();
     }
 }

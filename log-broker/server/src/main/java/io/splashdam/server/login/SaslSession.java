@@ -14,12 +14,13 @@ import io.splashdam.server.wire.RequestDecoder;
 import io.splashdam.server.wire.RequestHeader;
 import io.splashdam.server.wire.ResponseEncoder;
 import io.splashdam.server.wire.SupportedApis;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Future;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
@@ -67,10 +68,13 @@ final class SaslSession {
     /**
      * What the sessions of a listener share.
      *
-     * @param exchanges begins an exchange for an enabled mechanism
+     * @param exchanges begins an exchange for an enabled mechanism and a client's address
      */
     record Context(
-            SaslConfig config, Function<String, ServerExchange> exchanges, LoginAudit audit, InstantSource clock) {}
+            SaslConfig config,
+            BiFunction<String, InetAddress, ServerExchange> exchanges,
+            LoginAudit audit,
+            InstantSource clock) {}
 
     /** A response that has not been sent yet. It has no header after a handshake of version 0. */
     private record Reply(PendingResponse pending, @Nullable RequestHeader header) {
@@ -140,7 +144,7 @@ final class SaslSession {
         var response = new SaslHandshakeResponseData().setMechanisms(allowed);
         mechanism = requested;
         if (allowed.contains(requested)) {
-            exchange = context.exchanges().apply(requested);
+            exchange = context.exchanges().apply(requested, connection.address());
             state = State.EXCHANGING;
             reply.send(response);
         } else {

@@ -2,10 +2,13 @@ package io.splashdam.server.sasl;
 
 import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.config.OAuthConfig;
+import io.splashdam.server.sasl.ServerExchange.Accepted;
+import io.splashdam.server.sasl.ServerExchange.Rejected;
+import io.splashdam.server.sasl.ServerExchange.Step;
+import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,7 +27,7 @@ import org.jose4j.lang.UnresolvableKeyException;
  * Implements the server's side of OAUTHBEARER (RFC 7628, KIP-768) for JSON Web Tokens that are signed with a public-key
  * algorithm. Keys and URLs in a token are ignored, and so are SASL extensions. Thread-safe: all logins share one object.
  */
-public final class BearerTokens implements ServerExchange {
+public final class BearerTokens {
     private static final int MAX_MESSAGE_CHARS = 64 << 10;
     private static final Pattern HEADER = Pattern.compile("[ny],(?:a=([^,]*))?,\\x01");
     private static final Pattern TOKEN =
@@ -46,7 +49,7 @@ public final class BearerTokens implements ServerExchange {
 
     private final OAuthConfig config;
     private final SigningKeys keys;
-    private final Executor verifiers;
+    private final Verifiers verifiers;
     private final InstantSource clock;
 
     /**
@@ -55,23 +58,23 @@ public final class BearerTokens implements ServerExchange {
      * @throws ConfigException if they cannot be read
      */
     public BearerTokens(
-            OAuthConfig config, Executor verifiers, ScheduledExecutorService background, InstantSource clock) {
+            OAuthConfig config, Verifiers verifiers, ScheduledExecutorService background, InstantSource clock) {
         this.config = config;
         this.verifiers = verifiers;
         this.clock = clock;
         keys = new SigningKeys(config, background, clock);
     }
 
-    @Override
-    public CompletableFuture<Step> evaluate(String message) {
+    /** Processes the only message of a login, as {@link ServerExchange#evaluate} does. */
+    public CompletableFuture<Step> evaluate(InetAddress from, String message) {
         Matcher header = HEADER.matcher(message);
         Matcher token = TOKEN.matcher(message);
         if (message.length() > MAX_MESSAGE_CHARS || !header.lookingAt() || !token.find()) {
             return CompletableFuture.completedFuture(Rejected.MALFORMED);
         }
         String identity = Scram.unescape(Objects.requireNonNullElse(header.group(1), ""));
-        return CompletableFuture.completedFuture(token.group(1))
-                .thenApplyAsync(text -> verify(text, identity), verifiers)
+        return verifiers
+                .submit(from, "", () -> verify(token.group(1), identity))
                 .thenCompose(step -> step.equals(UNKNOWN_KEY)
                         ? keys.refreshSoon().thenApply(done -> verify(token.group(1), identity))
                         : CompletableFuture.completedFuture(step));

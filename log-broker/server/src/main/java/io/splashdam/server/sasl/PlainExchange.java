@@ -1,6 +1,7 @@
 package io.splashdam.server.sasl;
 
 import io.splashdam.broker.config.Secret;
+import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -9,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param fixedUsers the users of the listener's JAAS entry
  */
-public record PlainExchange(Users users, Map<String, Secret> fixedUsers) implements ServerExchange {
+public record PlainExchange(Users users, InetAddress from, Map<String, Secret> fixedUsers) implements ServerExchange {
     private static final int MAX_MESSAGE_CHARS = 4096;
 
     @Override
@@ -21,7 +22,7 @@ public record PlainExchange(Users users, Map<String, Secret> fixedUsers) impleme
         String identity = parts[0];
         String user = parts[1];
         return identity.isEmpty() || identity.equals(user)
-                ? users.verify(user, parts[2], fixedUsers)
+                ? users.verify(from, user, parts[2], fixedUsers)
                 : CompletableFuture.completedFuture(Rejected.otherIdentity(user));
     }
 }

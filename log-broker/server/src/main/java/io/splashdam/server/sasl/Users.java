@@ -5,13 +5,13 @@ import io.splashdam.broker.cluster.security.ScramCredential;
 import io.splashdam.broker.cluster.security.ScramMechanism;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.Secret;
+import java.net.InetAddress;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 
@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 public final class Users {
     private final byte[] decoyKey;
     private final byte[] cacheKey;
-    private final Executor verifiers;
+    private final Verifiers verifiers;
 
     /** The last correct password of each user, so that reconnecting clients and HTTP requests need no PBKDF2. */
     private final Map<String, Verified> verified = new ConcurrentHashMap<>();
@@ -36,7 +36,7 @@ public final class Users {
      *
      * @param verifiers computes the hashes of passwords
      */
-    public Users(Executor verifiers, SecureRandom random) {
+    public Users(Verifiers verifiers, SecureRandom random) {
         this.verifiers = verifiers;
         decoyKey = Scram.utf8(Scram.nonce(random));
         cacheKey = Scram.utf8(Scram.nonce(random));
@@ -73,7 +73,8 @@ public final class Users {
      *
      * @param fixedUsers the users of the configuration, which hide those with the same name in the metadata
      */
-    public CompletableFuture<ServerExchange.Step> verify(String user, String password, Map<String, Secret> fixedUsers) {
+    public CompletableFuture<ServerExchange.Step> verify(
+            InetAddress from, String user, String password, Map<String, Secret> fixedUsers) {
         if (password.isEmpty()) {
             return CompletableFuture.completedFuture(ServerExchange.Rejected.wrongCredentials(user));
         }
@@ -88,8 +89,8 @@ public final class Users {
                 && known.login().isCurrent().getAsBoolean()) {
             return CompletableFuture.completedFuture(known.login());
         }
-        return CompletableFuture.completedFuture(password)
-                .thenApplyAsync(given -> hashAndCompare(user, given), verifiers)
+        return verifiers
+                .submit(from, user, () -> hashAndCompare(user, password))
                 .thenApply(step -> fixed == null ? step : ServerExchange.Rejected.wrongCredentials(user));
     }
 

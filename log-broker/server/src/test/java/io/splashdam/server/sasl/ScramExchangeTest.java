@@ -29,7 +29,7 @@ class ScramExchangeTest {
     private static final SaltedPassword PENCIL =
             Passwords.salt(SHA_256, "pencil", Scram.fromBase64("W22ZaJ0SNY7soEsUEjb6gQ=="), 4096);
 
-    private final Users users = new Users(Runnable::run, new SecureRandom());
+    private final Users users = new Users(new Verifiers(Runnable::run), new SecureRandom());
     private ServerExchange exchange;
 
     @BeforeEach
