@@ -93,7 +93,7 @@ final class BrokerStartup {
         this.expiryClock = new ExpiryClock(clock, () -> System.nanoTime() / 1_000_000, controlPlane == null);
         this.random = random;
         this.toClose = toClose;
-        this.budgets = initial.newBudgets(new LimitEvents(clock));
+        this.budgets = initial.newBudgets(LimitEvents::log);
         this.partitions = new Partitions(new NewProducers(budgets.producers(), () -> producerIdsEnd.getAsLong()));
     }
 

@@ -305,7 +305,7 @@ public final class BrokerConfig {
     }
 
     /** Creates empty budgets with the configured limits. The listener is called for each refusal. */
-    public Budgets newBudgets(Consumer<Budget.Refusal> listener) {
+    public Budgets newBudgets(Consumer<Budget.Shortage> listener) {
         return LimitSettings.budgets(settings, machine, listener);
     }
 

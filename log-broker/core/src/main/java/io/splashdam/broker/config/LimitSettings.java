@@ -5,30 +5,35 @@ import io.splashdam.broker.limit.Budgets;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Defines the limits on the state that clients create. Their defaults add up to two thirds of the heap. */
+/** Defines the limits on the state that clients create. By default, half of the heap is left for requests. */
 final class LimitSettings {
     /** The size of a producer's state in one partition, with five batches and its slots in the table. */
     private static final int PRODUCER_STATE_BYTES = 216;
 
+    private static final Limit TOTAL = limit(
+            "client.state.max.bytes",
+            45,
+            Unit.BYTES,
+            "The maximum memory for producers, groups, offsets, transactional ids, fetch sessions and topics together.");
     private static final Limit PRODUCERS = limit(
             "max.producer.states",
-            10,
+            20,
             Unit.NONE,
             "The maximum number of idempotent and transactional producers that the broker remembers. A producer counts"
                     + " once for each partition.");
     private static final Limit MEMBERS = limit(
             "group.coordinator.members.max.bytes",
-            8,
+            15,
             Unit.BYTES,
             "The maximum size of all groups, with the names, subscriptions and assignments of their members.");
     private static final Limit OFFSETS = limit(
             "group.coordinator.offsets.max.bytes",
-            10,
+            25,
             Unit.BYTES,
             "The maximum size of all committed offsets, including those in open transactions.");
     private static final Limit TRANSACTIONS = limit(
             "transaction.coordinator.ids.max.bytes",
-            4,
+            10,
             Unit.BYTES,
             "The maximum size of all transactional ids, with the partitions of their open transactions.");
     private static final Limit FETCH_SESSIONS =
@@ -43,10 +48,17 @@ final class LimitSettings {
             limit("security.metadata.max.bytes", 3, Unit.BYTES, "The maximum size of all ACLs, users and quotas.");
 
     private record Limit(Setting setting, int heapPercent, int unitBytes) {
-        Budget budget(Settings settings, Machine machine, Consumer<Budget.Refusal> listener) {
+        Budget budget(Settings settings, Machine machine, Consumer<Budget.Shortage> listener) {
+            return new Budget(setting.name(), value(settings, machine), listener);
+        }
+
+        Budget partOf(Budget total, Settings settings, Machine machine) {
+            return total.newPart(setting.name(), value(settings, machine), unitBytes);
+        }
+
+        private long value(Settings settings, Machine machine) {
             long given = settings.int64(setting);
-            long limit = given >= 0 ? given : machine.maxHeapBytes() / 100 * heapPercent / unitBytes;
-            return new Budget(setting.name(), limit, listener);
+            return given >= 0 ? given : machine.maxHeapBytes() / 100 * heapPercent / unitBytes;
         }
     }
 
@@ -61,19 +73,23 @@ final class LimitSettings {
     }
 
     static void forEach(Consumer<Setting> action) {
-        for (Limit limit : List.of(PRODUCERS, MEMBERS, OFFSETS, TRANSACTIONS, FETCH_SESSIONS, TOPICS, SECURITY)) {
+        for (Limit limit :
+                List.of(TOTAL, PRODUCERS, MEMBERS, OFFSETS, TRANSACTIONS, FETCH_SESSIONS, TOPICS, SECURITY)) {
             action.accept(limit.setting());
         }
     }
 
-    static Budgets budgets(Settings settings, Machine machine, Consumer<Budget.Refusal> listener) {
+    static Budgets budgets(Settings settings, Machine machine, Consumer<Budget.Shortage> listener) {
+        Budget total = TOTAL.budget(settings, machine, listener);
         return new Budgets(
-                PRODUCERS.budget(settings, machine, listener),
-                MEMBERS.budget(settings, machine, listener),
-                OFFSETS.budget(settings, machine, listener),
-                TRANSACTIONS.budget(settings, machine, listener),
-                FETCH_SESSIONS.budget(settings, machine, listener),
-                TOPICS.budget(settings, machine, listener),
+                total,
+                PRODUCERS.partOf(total, settings, machine),
+                MEMBERS.partOf(total, settings, machine),
+                OFFSETS.partOf(total, settings, machine),
+                TRANSACTIONS.partOf(total, settings, machine),
+                FETCH_SESSIONS.partOf(total, settings, machine),
+                TOPICS.partOf(total, settings, machine),
+                // An administrator must be able to lock out the user who has filled the total.
                 SECURITY.budget(settings, machine, listener));
     }
 }

@@ -149,7 +149,8 @@ final class TopicSettings {
                     "4096",
                     0,
                     NO_LIMIT,
-                    "The number of bytes in the log between two entries of the offset index."),
+                    "The number of bytes in the log between two entries of the offset index. Values below 4096 apply"
+                            + " only to the first 32 entries of a segment."),
             "log.index.interval.bytes");
 
     static final Setting LEADER_THROTTLED = add(Setting.list(

@@ -3,6 +3,7 @@ package io.splashdam.broker.limit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits one kind of state, so that each user leaves room for the others (ADR 81). It counts what exists and decides
@@ -12,21 +13,23 @@ import java.util.function.Consumer;
  * as that of the requesting user. Otherwise each restart and each replica would give a user a new share. A user who
  * holds less than a thirty-second of the limit only needs free room.
  *
- * <p>Synchronized, because shards and partitions are loaded and unloaded by several threads.
+ * <p>Synchronized, because shards and partitions are loaded and unloaded by several threads. A part is locked before its whole.
  */
 public final class Budget {
-    /** A user may hold this multiple of the free room after it has added new state: 3/4 if it is alone. */
-    private static final int NEW_STATE_FACTOR = 3;
+    private static final Share WARNING = Share.FIVE_EIGHTHS;
+    private static final Share NEW_STATE = Share.THREE_QUARTERS;
 
-    /** The same after existing state has grown: 7/8. Transactions and rebalances need the difference. */
-    private static final int GROWTH_FACTOR = 7;
+    /** Transactions and rebalances need the difference to {@link #NEW_STATE}. */
+    private static final Share GROWTH = Share.SEVEN_EIGHTHS;
 
     private static final int SMALL_USERS = 32;
     private static final long MAX_LIMIT = Long.MAX_VALUE / 16;
 
     private final String setting;
     private final long limit;
-    private final Consumer<Refusal> listener;
+    private final Consumer<Shortage> listener;
+    private final @Nullable Budget whole;
+    private final int unitBytes;
     private final Map<Owner, Long> amounts = new HashMap<>();
     private long used;
     private long refusals;
@@ -35,72 +38,97 @@ public final class Budget {
     private long excess;
 
     /**
-     * Describes a refused request.
+     * Describes a request that was refused, or that has brought its owner near the end of the share.
      *
      * @param held the amount that the owner holds
-     * @param subject the name of the group, partition or other thing that was refused
+     * @param refused the name of the group, partition or other thing that was refused; null if it was admitted
      */
-    public record Refusal(Budget budget, Owner owner, long held, Object subject) {}
+    public record Shortage(
+            Budget budget, Owner owner, long held, @Nullable Object refused) {}
 
     /**
      * Creates an empty budget.
      *
      * @param setting the name of the setting that contains the limit
-     * @param listener is called for each refusal, and must not block
+     * @param listener is called for each shortage, and must not block
      */
-    public Budget(String setting, long limit, Consumer<Refusal> listener) {
+    public Budget(String setting, long limit, Consumer<Shortage> listener) {
+        this(setting, limit, listener, null, 1);
+    }
+
+    private Budget(String setting, long limit, Consumer<Shortage> listener, @Nullable Budget whole, int unitBytes) {
+        this.whole = whole;
+        this.unitBytes = unitBytes;
         this.setting = setting;
         this.limit = Math.min(limit, MAX_LIMIT);
         this.listener = listener;
     }
 
+    /** Returns a budget whose state must fit into this one too, where each unit counts as {@code bytesPerUnit}. */
+    public Budget newPart(String partSetting, long partLimit, int bytesPerUnit) {
+        return new Budget(partSetting, partLimit, listener, this, bytesPerUnit);
+    }
+
     /** Returns a budget that refuses nothing. */
     public static Budget unlimited() {
-        return new Budget("unlimited", MAX_LIMIT, refusal -> {});
+        return new Budget("unlimited", MAX_LIMIT, shortage -> {});
     }
 
     /** Returns whether the owner may add this amount of new state. Reports a refusal to the listener. */
     public boolean admit(Owner owner, long more, Object subject) {
-        return admit(owner, more, NEW_STATE_FACTOR, subject);
+        return admit(owner, more, NEW_STATE, subject);
     }
 
     /** Returns whether existing state of the owner may grow by this amount. Reports a refusal to the listener. */
     public boolean admitGrowth(Owner owner, long more, Object subject) {
-        return admit(owner, more, GROWTH_FACTOR, subject);
+        return admit(owner, more, GROWTH, subject);
     }
 
-    private boolean admit(Owner owner, long more, int factor, Object subject) {
-        long held;
-        synchronized (this) {
-            if (more <= 0 || fits(owner, more, factor)) {
-                return true;
+    private boolean admit(Owner owner, long more, Share share, Object subject) {
+        Shortage shortage = more <= 0 ? null : check(owner, more, share, subject);
+        if (shortage != null) {
+            listener.accept(shortage);
+            if (shortage.refused() != null) {
+                return false;
             }
-            held = amountOf(owner);
-            refusals++;
         }
-        listener.accept(new Refusal(this, owner, held, subject));
-        return false;
+        return whole == null || whole.admit(owner, more * unitBytes, share, subject);
     }
 
-    private boolean fits(Owner owner, long more, int factor) {
+    private synchronized @Nullable Shortage check(Owner owner, long more, Share share, Object subject) {
+        if (!fits(owner, more, share)) {
+            refusals++;
+            return new Shortage(this, owner, amountOf(owner), subject);
+        }
+        return isWithin(WARNING, owner, more) ? null : new Shortage(this, owner, amountOf(owner), null);
+    }
+
+    private boolean fits(Owner owner, long more, Share share) {
         if (owner.isNone()) {
             return used + more <= limit;
         }
-        long free = limit - (used - excess) - more;
-        long held = amountOf(owner) + more;
-        return free >= 0 && (held <= limit / SMALL_USERS || held + amountOf(Owner.NONE) <= factor * free);
+        boolean isSmall = amountOf(owner) + more <= limit / SMALL_USERS;
+        return isSmall ? used - excess + more <= limit : isWithin(share, owner, more);
+    }
+
+    private boolean isWithin(Share share, Owner owner, long more) {
+        long held = amountOf(owner) + (owner.isNone() ? 0 : amountOf(Owner.NONE));
+        return held + more <= share.of(limit, used - excess - held);
     }
 
     private long amountOf(Owner owner) {
         return amounts.getOrDefault(owner, 0L);
     }
 
-    private void add(Owner owner, long more) {
+    private synchronized void add(Owner owner, long more) {
         long before = amountOf(owner);
-        long most = limit - limit / (GROWTH_FACTOR + 1);
+        long most = GROWTH.of(limit, 0);
         excess += Math.max(0, before + more - most) - Math.max(0, before - most);
         used += more;
         addTo(amounts, owner, more);
+        if (whole != null) {
+            whole.add(owner, more * unitBytes);
+        }
     }
 
     private static void addTo(Map<Owner, Long> sums, Owner owner, long more) {
@@ -111,7 +139,9 @@ public final class Budget {
 
     /** Returns the message for a client whose request was refused. */
     public String message() {
-        return "The limit " + setting + "=" + limit + " of the broker, or this user's share of it, is reached."
+        String orWhole = whole == null ? "" : " or " + whole.setting + "=" + whole.limit;
+        return "The limit " + setting + "=" + limit + orWhole
+                + " of the broker, or this user's share of it, is reached."
                 + " Remove what is no longer needed, or raise the setting and the heap size.";
     }
 

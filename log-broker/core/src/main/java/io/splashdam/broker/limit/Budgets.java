@@ -5,11 +5,13 @@ import java.util.List;
 /**
  * Holds the budgets of a broker. {@code producers} counts pairs of a producer and a partition; all others count bytes.
  *
+ * @param total all other kinds together, except {@code security}
  * @param members the groups with their members
  * @param topics the topics with their partitions, and the settings of topics and groups
  * @param security the users, ACLs and quotas
  */
 public record Budgets(
+        Budget total,
         Budget producers,
         Budget members,
         Budget offsets,
@@ -26,11 +28,12 @@ public record Budgets(
                 Budget.unlimited(),
                 Budget.unlimited(),
                 Budget.unlimited(),
+                Budget.unlimited(),
                 Budget.unlimited());
     }
 
     /** Returns all budgets. */
     public List<Budget> all() {
-        return List.of(producers, members, offsets, transactions, fetchSessions, topics, security);
+        return List.of(total, producers, members, offsets, transactions, fetchSessions, topics, security);
     }
 }

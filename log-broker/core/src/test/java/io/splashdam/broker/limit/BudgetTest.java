@@ -2,6 +2,8 @@ package io.splashdam.broker.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a limit is divided among users. */
@@ -9,7 +11,8 @@ class BudgetTest {
     private static final Owner EVE = Owner.named("User:eve");
     private static final Owner ALICE = Owner.named("User:alice");
 
-    private final Budget budget = new Budget("limit", 3_200, refusal -> {});
+    private final List<Budget.Shortage> shortages = new ArrayList<>();
+    private final Budget budget = new Budget("limit", 3_200, shortages::add);
     private final Budget.Ledger ledger = budget.newLedger();
 
     @Test
@@ -25,6 +28,27 @@ class BudgetTest {
 
         assertThat(budget.admitGrowth(EVE, 400, "")).isTrue();
         assertThat(budget.admitGrowth(EVE, 401, "")).isFalse();
+    }
+
+    @Test
+    void warningComesBeforeTheFirstRefusal() {
+        fill(EVE);
+
+        assertThat(shortages)
+                .startsWith(new Budget.Shortage(budget, EVE, 2_000, null))
+                .endsWith(new Budget.Shortage(budget, EVE, 2_400, ""));
+    }
+
+    @Test
+    void partsTogetherStayWithinTheShareOfTheWhole() {
+        Budget.Ledger producers = budget.newPart("producers", 200, 10).newLedger();
+        Budget.Ledger offsets = budget.newPart("offsets", 2_000, 1).newLedger();
+
+        assertThat(fill(producers, EVE)).isEqualTo(150);
+        assertThat(fill(offsets, EVE)).isEqualTo(900);
+        assertThat(fill(offsets, ALICE)).isEqualTo(600);
+        producers.close();
+        assertThat(budget.used()).isEqualTo(1_500);
     }
 
     @Test
@@ -76,8 +100,12 @@ class BudgetTest {
     }
 
     private int fill(Owner owner) {
+        return fill(ledger, owner);
+    }
+
+    private static int fill(Budget.Ledger ledger, Owner owner) {
         int added = 0;
-        for (; budget.admit(owner, 1, ""); added++) {
+        for (; ledger.budget().admit(owner, 1, ""); added++) {
             ledger.add(owner, 1);
         }
         return added;

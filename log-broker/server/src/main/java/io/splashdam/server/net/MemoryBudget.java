@@ -1,5 +1,6 @@
 package io.splashdam.server.net;
 
+import io.splashdam.broker.limit.Share;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -89,9 +90,7 @@ final class MemoryBudget {
 
         /** Returns whether {@code bytes} more would leave the client its part for small reservations. */
         boolean hasSpareRoom(long bytes) {
-            long held = heldBytes.get();
-            long available = limitBytes - (totalBytes.get() - held);
-            return held + bytes <= Math.max(SMALL_BYTES, available - available / 8);
+            return isWithin(Share.SEVEN_EIGHTHS, totalBytes.get(), bytes);
         }
 
         /** Returns whether the client holds more than this fraction of the whole limit. */
@@ -145,10 +144,13 @@ final class MemoryBudget {
         }
 
         private boolean fits(long total, int bytes) {
+            return total == 0
+                    || isWithin(bytes <= SMALL_BYTES ? Share.FIFTEEN_SIXTEENTHS : Share.SEVEN_EIGHTHS, total, bytes);
+        }
+
+        private boolean isWithin(Share share, long total, long bytes) {
             long held = heldBytes.get();
-            long available = limitBytes - (total - held);
-            long share = available - available / (bytes <= SMALL_BYTES ? 16 : 8);
-            return total == 0 || held + bytes <= Math.max(SMALL_BYTES, share);
+            return held + bytes <= Math.max(SMALL_BYTES, share.of(limitBytes, total - held));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.server.net;
 
+import io.splashdam.broker.limit.Share;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -158,8 +159,8 @@ public final class SharedLimits {
     synchronized @Nullable ClientShare join(String user) {
         Client known = clients.get(user);
         int own = known == null ? 0 : known.connectionCount;
-        long available = maxLogins() - (loginCount - own);
-        return own < Math.max(MIN_CONNECTIONS_PER_USER, available - available / 8) ? join(user, true) : null;
+        long share = Share.SEVEN_EIGHTHS.of(maxLogins(), loginCount - own);
+        return own < Math.max(MIN_CONNECTIONS_PER_USER, share) ? join(user, true) : null;
     }
 
     private ClientShare join(String name, boolean isUser) {

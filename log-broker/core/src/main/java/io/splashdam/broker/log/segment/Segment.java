@@ -179,7 +179,7 @@ public final class Segment {
         if (position == 0) {
             firstTimestampMs = batch.maxTimestamp();
         }
-        if (bytesSinceIndexEntry > intervalBytes) {
+        if (bytesSinceIndexEntry > known.limitInterval(intervalBytes)) {
             known.addEntry(baseOffset, batch, position, digest);
             bytesSinceIndexEntry = 0;
         }

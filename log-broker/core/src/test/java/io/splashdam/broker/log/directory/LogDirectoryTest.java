@@ -63,6 +63,20 @@ class LogDirectoryTest {
         }
     }
 
+    @Test
+    void tinyBatchesDoNotGetAnIndexEntryEach() throws IOException {
+        try (var directory =
+                recovered(new FileDisk(root), OS.withSegmentBytes(1 << 20).withIndexIntervalBytes(0))) {
+            for (int i = 0; i < 500; i++) {
+                append(directory, log(directory), 1, 1, i);
+            }
+        }
+
+        try (var indexes = Files.find(root, 3, (path, any) -> path.toString().endsWith(".index"))) {
+            assertThat(Files.size(indexes.findAny().orElseThrow()) / Long.BYTES).isBetween(33L, 45L);
+        }
+    }
+
     private LogDirectory recovered(Disk disk, LogConfig config) throws IOException {
         LogDirectory directory = open(disk);
         directory.recover(Map.of(id, config), deleted -> false);

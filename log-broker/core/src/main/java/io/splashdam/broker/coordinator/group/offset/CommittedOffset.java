@@ -15,6 +15,17 @@ public record CommittedOffset(
     static final long NO_EXPIRY = -1L;
     static final UUID NO_TOPIC_ID = new UUID(0, 0);
 
+    /** Returns an equal offset without its own copies of empty metadata and of a topic id that is in memory already. */
+    CommittedOffset sharing(UUID knownId) {
+        return new CommittedOffset(
+                offset,
+                leaderEpoch,
+                metadata.isEmpty() ? "" : metadata,
+                commitTimestampMs,
+                expireTimestampMs,
+                topicId.equals(knownId) ? knownId : topicId);
+    }
+
     boolean belongsTo(UUID otherTopicId) {
         return topicId.equals(NO_TOPIC_ID) || otherTopicId.equals(NO_TOPIC_ID) || topicId.equals(otherTopicId);
     }

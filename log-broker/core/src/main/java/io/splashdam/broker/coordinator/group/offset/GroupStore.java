@@ -30,8 +30,11 @@ import org.jspecify.annotations.Nullable;
  * does not depend on changes of the system time.
  */
 public final class GroupStore {
-    /** The estimated size of a committed offset without its metadata. */
-    private static final int OFFSET_BYTES = 224;
+    /** The size of a committed offset without metadata: its two records, its map entry and its partition number. */
+    private static final int OFFSET_BYTES = 136;
+
+    /** The size of a string without its characters. */
+    private static final int STRING_BYTES = 48;
 
     /** The estimated size of the map for the offsets of one topic, with the longest name. */
     private static final int TOPIC_BYTES = 384;
@@ -141,9 +144,12 @@ public final class GroupStore {
 
     private void put(OffsetCommitRecords.Key key, StoredOffset offset) {
         memory.offsets().add(key.group(), growthBy(key, offset.offset().metadata()));
-        offsets.computeIfAbsent(key.group(), group -> new TreeMap<>())
-                .computeIfAbsent(key.topic(), topic -> new TreeMap<>())
-                .put(key.partition(), offset);
+        SortedMap<Integer, StoredOffset> partitions = offsets.computeIfAbsent(key.group(), group -> new TreeMap<>())
+                .computeIfAbsent(key.topic(), topic -> new TreeMap<>());
+        StoredOffset first =
+                partitions.isEmpty() ? offset : partitions.values().iterator().next();
+        CommittedOffset compact = offset.offset().sharing(first.offset().topicId());
+        partitions.put(key.partition(), new StoredOffset(compact, offset.committedAtMs(), offset.order()));
     }
 
     /** Returns the bytes that a commit with this metadata adds. */
@@ -158,7 +164,7 @@ public final class GroupStore {
     }
 
     private static long offsetBytes(String metadata) {
-        return OFFSET_BYTES + GroupMemory.bytesOf(metadata);
+        return OFFSET_BYTES + (metadata.isEmpty() ? 0 : STRING_BYTES + GroupMemory.bytesOf(metadata));
     }
 
     /**
