@@ -141,7 +141,7 @@ public final class RawClient implements AutoCloseable {
     }
 
     /** Receives the next response, to any request. */
-    <R extends ApiMessage> R receiveAny(Class<R> response, int version) {
+    public <R extends ApiMessage> R receiveAny(Class<R> response, int version) {
         return receiveAnswerTo(ANY, response, version);
     }
 

@@ -7,6 +7,7 @@ import io.splashdam.broker.record.BatchCheckResult.Valid;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +29,21 @@ public final class BatchCheck {
     private static final long NO_TIMESTAMP = -1L;
 
     private final BatchView batch = new BatchView();
-    private final VarintReader headerReader = new VarintReader();
+    private VarintReader headerReader = new VarintReader();
     private final RecordScan scan = new RecordScan();
+    private final LongConsumer beforeGrowth;
     private @Nullable RecordCursor cursor;
     private int cursorLimitBytes;
+
+    /** Creates a check that allocates without reporting it. */
+    public BatchCheck() {
+        this(bytes -> {});
+    }
+
+    /** Creates a check that calls {@code beforeGrowth} as {@link RecordCursor#reportingGrowth} describes. */
+    public BatchCheck(LongConsumer beforeGrowth) {
+        this.beforeGrowth = beforeGrowth;
+    }
 
     /**
      * Validates one or more whole batches.
@@ -188,7 +200,11 @@ public final class BatchCheck {
         } catch (MalformedBatchException e) {
             return invalid(String.valueOf(e.getMessage()));
         } finally {
-            walker.trim();
+            if (walker.isLarge()) {
+                // Both refer to the buffer, which each thread would otherwise keep.
+                cursor = null;
+                headerReader = new VarintReader();
+            }
         }
     }
 
@@ -275,7 +291,7 @@ public final class BatchCheck {
     private RecordCursor cursor(int limitBytes) {
         RecordCursor current = cursor;
         if (current == null || cursorLimitBytes != limitBytes) {
-            current = new RecordCursor(limitBytes);
+            current = new RecordCursor(limitBytes).reportingGrowth(beforeGrowth);
             cursor = current;
             cursorLimitBytes = limitBytes;
         }

@@ -2,18 +2,25 @@ package io.splashdam.broker.record;
 
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /** A growable byte array with a maximum size. Reused for many batches. Not thread-safe. */
 final class BoundedBytes extends OutputStream {
     private static final int FIRST_BYTES = 16 * 1024;
 
-    private static final int KEPT_BYTES = 1024 * 1024;
+    static final int KEPT_BYTES = 1024 * 1024;
 
     private final int limitBytes;
+    private final LongConsumer beforeGrowth;
     private byte[] array;
     private int size;
 
     BoundedBytes(int limitBytes) {
+        this(limitBytes, bytes -> {});
+    }
+
+    BoundedBytes(int limitBytes, LongConsumer beforeGrowth) {
+        this.beforeGrowth = beforeGrowth;
         this.limitBytes = limitBytes;
         this.array = new byte[Math.min(FIRST_BYTES, limitBytes)];
     }
@@ -59,7 +66,9 @@ final class BoundedBytes extends OutputStream {
         if (needed > limitBytes) {
             throw new DecompressedTooLargeException(limitBytes);
         }
-        array = Arrays.copyOf(array, (int) Math.min(limitBytes, Math.max(needed, array.length * 2L)));
+        int capacity = (int) Math.min(limitBytes, Math.max(needed, array.length * 2L));
+        beforeGrowth.accept(capacity);
+        array = Arrays.copyOf(array, capacity);
     }
 
     /**

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * larger than {@code max.message.bytes}, so the caller must check the size afterwards, as Kafka does.
  */
 public final class CompressionConversion {
-    private final BatchView batch = new BatchView();
     private final BoundedBytes decompressed;
     private final BoundedBytes converted = new BoundedBytes(Integer.MAX_VALUE - 8);
 
@@ -30,7 +29,8 @@ public final class CompressionConversion {
      * the converted batches.
      */
     public ByteBuffer convert(ByteBuffer batches, Compression target) {
-        if (areAll(batches, target)) {
+        BatchView batch = new BatchView();
+        if (areAll(batch, batches, target)) {
             return batches;
         }
         byte[] from = new byte[batches.remaining()];
@@ -39,13 +39,16 @@ public final class CompressionConversion {
         converted.clear();
         for (int at = 0; at < from.length; ) {
             int bytes = batch.wrap(source, at).sizeBytes();
-            convertBatch(from, at, bytes, target);
+            convertBatch(batch, from, at, bytes, target);
             at += bytes;
         }
-        return ByteBuffer.wrap(Arrays.copyOf(converted.array(), converted.size()));
+        decompressed.trim();
+        byte[] result = Arrays.copyOf(converted.array(), converted.size());
+        converted.trim();
+        return ByteBuffer.wrap(result);
     }
 
-    private boolean areAll(ByteBuffer batches, Compression target) {
+    private static boolean areAll(BatchView batch, ByteBuffer batches, Compression target) {
         for (int at = batches.position(); at < batches.limit(); at += batch.sizeBytes()) {
             if (batch.wrap(batches, at).compressionId() != target.id()) {
                 return false;
@@ -54,7 +57,7 @@ public final class CompressionConversion {
         return true;
     }
 
-    private void convertBatch(byte[] from, int at, int bytes, Compression target) {
+    private void convertBatch(BatchView batch, byte[] from, int at, int bytes, Compression target) {
         int start = converted.size();
         if (batch.compressionId() == target.id()) {
             converted.write(from, at, bytes);

@@ -1,6 +1,7 @@
 package io.splashdam.broker.record;
 
 import java.nio.ByteBuffer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ public final class RecordCursor {
     private @Nullable MalformedBatchException damage;
     private final RecordView record = new RecordView();
     private final VarintReader reader = new VarintReader();
+    private LongConsumer beforeGrowth = bytes -> {};
     private @Nullable BoundedBytes decompressed;
     private @Nullable ByteBuffer decompressedView;
     private byte[] compressed = {};
@@ -73,6 +75,12 @@ public final class RecordCursor {
      */
     public static RecordCursor skippingDamage() {
         return new RecordCursor(Integer.MAX_VALUE - 8, true);
+    }
+
+    /** Reports each new size of the buffer for decompression before it is allocated. Must precede the first batch. */
+    public RecordCursor reportingGrowth(LongConsumer listener) {
+        beforeGrowth = listener;
+        return this;
     }
 
     /**
@@ -191,12 +199,10 @@ public final class RecordCursor {
         return scan.accepts(reader.buffer(), start, end, count);
     }
 
-    /** Releases the memory of an unusually large batch. Used for cursors that live long. */
-    void trim() {
-        if (decompressed != null) {
-            decompressed.trim();
-            decompressedView = null;
-        }
+    /** Returns whether the cursor holds the memory of an unusually large batch. */
+    boolean isLarge() {
+        return compressed.length > BoundedBytes.KEPT_BYTES
+                || (decompressed != null && decompressed.array().length > BoundedBytes.KEPT_BYTES);
     }
 
     private void moveTo(ByteBuffer buffer, int from, int to) {
@@ -215,7 +221,7 @@ public final class RecordCursor {
     private void decompress(BatchView batch, int from, int to) {
         BoundedBytes into = decompressed;
         if (into == null) {
-            into = new BoundedBytes(maxDecompressedBytes);
+            into = new BoundedBytes(maxDecompressedBytes, beforeGrowth);
             decompressed = into;
         }
         into.clear();
@@ -224,7 +230,11 @@ public final class RecordCursor {
         Compression compression = compression(batch.compressionId());
         if (buffer.hasArray()) {
             compression.decompress(buffer.array(), buffer.arrayOffset() + from, length, into);
+        } else if (length - BoundedBytes.KEPT_BYTES > maxDecompressedBytes) {
+            // No codec adds this much, and the copy alone could fill the heap.
+            throw new DecompressedTooLargeException(maxDecompressedBytes);
         } else {
+            beforeGrowth.accept(length);
             compressed = compressed.length < length ? new byte[length] : compressed;
             buffer.get(from, compressed, 0, length);
             compression.decompress(compressed, 0, length, into);

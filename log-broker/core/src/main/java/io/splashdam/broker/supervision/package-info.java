@@ -6,7 +6,7 @@
  * </pre>
  *
  * <p>Each thread writes its own {@code Progress}. The supervisor's thread owns the samples.
- * {@code RepeatLog} may be called by any thread.
+ * {@code RepeatLog} may be called by any thread. {@code LargeAllocations} keeps threads from filling the heap together.
  */
 @NullMarked
 package io.splashdam.broker.supervision;

@@ -11,6 +11,7 @@ import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.config.TopicNames;
 import io.splashdam.broker.controller.Controller.Outcome;
+import io.splashdam.broker.supervision.LargeAllocations;
 import io.splashdam.server.wire.RequestDecoder;
 import java.util.HashSet;
 import java.util.List;
@@ -57,6 +58,7 @@ record DescribeConfigs(AdvertisedListener listener, Supplier<ClusterImage> image
             bytes += result.configs().stream()
                     .mapToLong(DescribeConfigs::bytesOf)
                     .sum();
+            LargeAllocations.beforeGrowth(bytes);
             response.results()
                     .add(result.setResourceType(resource.resourceType()).setResourceName(resource.resourceName()));
         }

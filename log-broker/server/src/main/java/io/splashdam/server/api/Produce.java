@@ -16,6 +16,7 @@ import io.splashdam.broker.record.Compression;
 import io.splashdam.broker.record.CompressionConversion;
 import io.splashdam.broker.ring.PartitionBatches;
 import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.supervision.LargeAllocations;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.PendingResponse;
@@ -64,7 +65,7 @@ final class Produce {
     private final ThreadLocal<ThreadBuffers> threadBuffers = ThreadLocal.withInitial(ThreadBuffers::new);
 
     private static final class ThreadBuffers {
-        private final BatchCheck check = new BatchCheck();
+        private final BatchCheck check = new BatchCheck(LargeAllocations::beforeGrowth);
 
         /** Needs no limit of its own, because the validation has already limited the decompressed size. */
         private final CompressionConversion conversion = new CompressionConversion(Integer.MAX_VALUE - 8);
@@ -263,6 +264,14 @@ final class Produce {
         if (codec == null) {
             return records;
         }
+        if (records.remaining() > TopicRules.MAX_HEAP_BYTES) {
+            response.fail(
+                    row,
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "The batch is too large for its conversion to " + codec + "; set compression.type=producer.");
+            return null;
+        }
+        LargeAllocations.beforeGrowth(records.remaining());
         ByteBuffer converted = own.conversion.convert(records, codec);
         // A Produce request contains one batch for each partition.
         if (converted.remaining() > allowed.maxMessageBytes()) {

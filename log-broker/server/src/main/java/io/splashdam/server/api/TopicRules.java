@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopicRules {
     /**
-     * The part of the heap that one decompressed batch may take. Each event loop validates one batch at a time. A producer splits a batch
+     * The heap that one batch may take while it is decompressed or converted. A producer splits a batch
      * that is refused as too large and sends it again.
      */
-    private static final int HEAP_SHARE = 8;
+    static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     /** When this many topics are cached, the cache is cleared, so that deleted topics do not accumulate. */
     private static final int MAX_CACHED_TOPICS = 100_000;
@@ -71,9 +71,7 @@ final class TopicRules {
                 true,
                 false,
                 false,
-                (int) Math.min(
-                        settings.maxDecompressedMessageBytes(),
-                        Runtime.getRuntime().maxMemory() / HEAP_SHARE));
+                (int) Math.min(settings.maxDecompressedMessageBytes(), MAX_HEAP_BYTES));
         return new Rules(topic, broker, batches, CompressionConversion.ofTopic(settings.compressionType()));
     }
 }

@@ -280,13 +280,16 @@ public final class Connection {
 
     /** Logs the loss, which a producer with {@code acks=0} cannot notice. */
     void onRequestsDropped() {
-        if (!isClosing) {
+        if (!isClosing && !isDraining && !socketListener.isClosing()) {
             socketListener
                     .log()
                     .warn("dropping the waiting requests of connection " + peer
-                            + ": it has closed, and its client is at a limit (docs/limits.md). Records with acks=0"
-                            + " are lost; use acks=all or a larger heap");
+                            + ": its client has reset it. Records with acks=0 are lost; use acks=all");
         }
+    }
+
+    boolean hasWaitingFrames() {
+        return isWaitingForHeap() || assembler.readAheadBytes() > 0;
     }
 
     boolean isWaitingForHeap() {

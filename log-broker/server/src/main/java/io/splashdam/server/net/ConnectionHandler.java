@@ -39,7 +39,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        // A producer with acks=0 closes its socket right after its last request, which may still wait for its turn.
+        // A producer with acks=0 resets its connection if it receives anything after it has closed its socket.
         connection.turns().afterTasks(() -> {
             connection.closed();
             socketListener.closed(connection);

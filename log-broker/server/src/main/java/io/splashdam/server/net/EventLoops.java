@@ -5,9 +5,9 @@ import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SingleThreadIoEventLoop;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.splashdam.broker.supervision.LargeAllocations;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.supervision.Supervised;
@@ -25,14 +25,15 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup implements Sup
         super(
                 count,
                 new DefaultThreadFactory(name, true),
-                hasEpoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory(),
-                (Object) traits);
+                hasEpoll ? EpollWithoutHangUp.newFactory() : NioIoHandler.newFactory(),
+                traits,
+                new LargeAllocations());
         forEach(loop -> threads.add(((Loop) loop).progress));
     }
 
     @Override
     protected IoEventLoop newChild(Executor executor, IoHandlerFactory handlers, Object... args) {
-        return new Loop(this, executor, handlers, (Trait[]) args[0]);
+        return new Loop(this, executor, handlers, (Trait[]) args[0], (LargeAllocations) args[1]);
     }
 
     @Override
@@ -42,9 +43,16 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup implements Sup
 
     private static final class Loop extends SingleThreadIoEventLoop {
         private final Progress progress;
+        private final LargeAllocations allocations;
 
-        Loop(IoEventLoopGroup group, Executor executor, IoHandlerFactory handlers, Trait[] traits) {
+        Loop(
+                IoEventLoopGroup group,
+                Executor executor,
+                IoHandlerFactory handlers,
+                Trait[] traits,
+                LargeAllocations allocations) {
             super(group, executor, handlers);
+            this.allocations = allocations;
             progress = new Progress(this::requestStep, traits);
         }
 
@@ -58,12 +66,13 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup implements Sup
 
         @Override
         protected void run() {
-            progress.run(super::run);
+            allocations.run(() -> progress.run(super::run));
         }
 
         @Override
         protected int runIo() {
             Progress.advance();
+            allocations.release();
             return super.runIo();
         }
     }

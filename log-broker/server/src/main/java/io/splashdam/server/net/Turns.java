@@ -126,7 +126,7 @@ public final class Turns {
         boolean isTooMuch = queue.size() > MAX_CLOSED_WAITING || workAfterCloseNs > MAX_WORK_AFTER_CLOSE_NS;
         boolean needsHeap = connection.isWaitingForHeap() && heapChecks < MAX_HEAP_CHECKS;
         if ((tasks.isEmpty() && !needsHeap) || isTooMuch || !connection.mayFinishWork()) {
-            if (!tasks.isEmpty() || connection.isWaitingForHeap()) {
+            if (!tasks.isEmpty() || connection.hasWaitingFrames()) {
                 connection.onRequestsDropped();
             }
             ending.run();

@@ -1,5 +1,7 @@
 package io.splashdam.server.wire;
 
+import io.splashdam.broker.supervision.LargeAllocations;
+
 /**
  * Estimates the heap that one request needs, with its part of the response, while it is decoded. A field of one byte can
  * become several objects, so the size of a frame says little. Used by one thread.
@@ -24,6 +26,7 @@ final class HeapEstimate {
     /** Adds bytes, and ends the decoding if they exceed the limit. */
     void add(long more, String what) {
         requireRoom(more, what);
+        LargeAllocations.beforeGrowth(bytes + more);
         bytes += more;
     }
 

@@ -81,8 +81,11 @@ public final class HostileClient {
         }
         attack(
                 "decompression",
-                () -> flood("eve", 2, 1, frame(produce(HostileFrames.TOPIC, zeros(15_000_000), 20_000), 9)));
+                () -> flood("eve", 16, 1, frame(produce(HostileFrames.TOPIC, zeros(15_000_000), 20_000), 9)));
         attack("conversion", () -> ask("eve", frame(produce(CONVERTING_TOPIC, zeros(1_000_000), 400), 9)));
+        attack(
+                "largest conversion",
+                () -> flood("eve", 16, 1, frame(produce(CONVERTING_TOPIC, zeros(20_000_000), 1), 9)));
     }
 
     /** Opens many connections that keep memory or the processor busy, and never read. */
@@ -91,7 +94,10 @@ public final class HostileClient {
         var groups = new HostileFrames(ApiMessageType.DESCRIBE_GROUPS, 5, topicId);
         attack("unread responses", () -> flood("eve", 40, 100, configs.frame("/resources", Style.REPEATED, 100)));
         attack("busy coordinator", () -> flood("eve", 40, 100, groups.frame("/groups", Style.DISTINCT, 5_000)));
-        attack("largest requests", () -> flood("nobody", 6, 4, groups.largest("/groups", Style.DISTINCT)));
+        attack("largest requests", () -> flood("nobody", 16, 4, groups.largest("/groups", Style.DISTINCT)));
+        attack("largest responses", () -> flood("eve", 16, 1, configs.largest("/resources", Style.REPEATED)));
+        var offsets = new HostileFrames(ApiMessageType.LIST_OFFSETS, 7, topicId);
+        attack("search by time", () -> flood("eve", 16, 1, offsets.frame("/topics", Style.REPEATED, 1)));
         attack("waiting fetches", () -> flood("eve", 40, 100, waitingFetch(5_000)));
         attack("many waiting fetches", () -> flood("eve", 1_500, 128, waitingFetch(1)));
     }
@@ -185,7 +191,8 @@ public final class HostileClient {
     }
 
     private static MemoryRecords zeros(int bytes) {
-        return MemoryRecords.withRecords(Compression.zstd().build(), new SimpleRecord(new byte[bytes]));
+        return MemoryRecords.withRecords(
+                Compression.zstd().build(), new SimpleRecord(System.currentTimeMillis(), new byte[bytes]));
     }
 
     static ProduceRequestData produce(String topic, MemoryRecords records, int repetitions) {

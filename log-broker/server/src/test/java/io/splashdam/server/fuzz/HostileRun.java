@@ -72,6 +72,7 @@ public final class HostileRun implements AutoCloseable {
             SecurityFixtures.addAcls(
                     splashdam.broker(),
                     "ALLOW alice ALL " + type + " alice*",
+                    "ALLOW eve ALL " + type + " " + HostileState.PREFIX + "*",
                     "ALLOW eve READ " + type + " eve*",
                     "ALLOW eve WRITE " + type + " eve*",
                     "ALLOW eve DESCRIBE_CONFIGS " + type + " eve*");
@@ -220,6 +221,7 @@ public final class HostileRun implements AutoCloseable {
         isOver = true;
         try {
             bystander.join();
+            System.out.println("hostile: the bystander has completed " + steps + " steps");
         } finally {
             process.destroyForcibly().onExit().join();
         }

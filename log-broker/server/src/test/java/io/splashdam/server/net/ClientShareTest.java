@@ -2,8 +2,14 @@ package io.splashdam.server.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.netty.channel.epoll.Epoll;
 import io.netty.handler.ssl.SslContext;
+import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -19,6 +25,7 @@ import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
 
 /** Checks that one client cannot take the memory, the event loop or the connections of the others. */
 @Timeout(60)
@@ -47,6 +54,7 @@ class ClientShareTest {
     private final List<Integer> written = new CopyOnWriteArrayList<>();
     private final SocketListener listener = SocketListener.start("127.0.0.1", 0, SETTINGS, limits, new Handler());
     private final List<Frames> peers = new ArrayList<>();
+    private volatile Connection paused;
 
     ClientShareTest() throws IOException {}
 
@@ -145,6 +153,40 @@ class ClientShareTest {
         await().pollInterval(Duration.ofMillis(5)).until(() -> written.size() == 3);
     }
 
+    @Test
+    void writesOfAPausedConnectionAreNotLostIfTheClientCloses() throws IOException {
+        Frames producer = connect('a');
+        producer.send(new byte[] {'s'}).receive();
+        producer.send(repeated(PRODUCE, 300)).socket().shutdownOutput();
+        connect('b').send(new byte[1]).receive();
+
+        paused.resume();
+
+        await().pollInterval(Duration.ofMillis(5)).until(() -> written.size() == 300);
+    }
+
+    @Test
+    void writesThatAResetDropsAreLogged() throws IOException {
+        assumeTrue(Epoll.isAvailable(), "NIO notices a reset only while it reads");
+        var logger = (Logger) LoggerFactory.getLogger("io.splashdam.server.net");
+        var lines = new ListAppender<ILoggingEvent>();
+        lines.start();
+        RepeatLog.flush();
+        logger.addAppender(lines);
+        try {
+            Frames producer = connect('a').send(new byte[] {'s'}, PRODUCE);
+            producer.receive();
+            producer.socket().setSoLinger(true, 0);
+
+            producer.close();
+
+            await().pollInterval(Duration.ofMillis(5)).until(() -> used().get("logged-in connections") == 0);
+            assertThat(lines.list).anyMatch(line -> line.getFormattedMessage().contains("acks=0 are lost"));
+        } finally {
+            logger.detachAppender(lines);
+        }
+    }
+
     private Frames fillHeap() throws IOException {
         Frames holder = connect('a').send(new byte[] {'h'});
         await().pollInterval(Duration.ofMillis(5)).until(() -> worked.get() == 1);
@@ -182,7 +224,7 @@ class ClientShareTest {
         return frames;
     }
 
-    /** Logs in a user, works for a turn, holds heap or sends a large response, depending on the first byte. */
+    /** Logs in a user, pauses, works for a turn, holds heap or sends a large response, depending on the first byte. */
     private final class Handler implements SecuredHandler {
         @Override
         public void onFrame(Connection connection, Frame frame) {
@@ -192,6 +234,9 @@ class ClientShareTest {
                 return;
             } else if (kind == 'u') {
                 connection.loggedIn("User:" + frame.bytes().readByte());
+            } else if (kind == 's') {
+                connection.pause();
+                paused = connection;
             } else if (kind == WORK[0]) {
                 for (long startNs = System.nanoTime(); System.nanoTime() - startNs < TurnQueue.TURN_NS; ) {
                     Thread.onSpinWait();

@@ -4,6 +4,7 @@ import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.broker.record.RecordView;
+import io.splashdam.broker.supervision.LargeAllocations;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -188,7 +189,9 @@ public final class LogReader {
 
     private static @Nullable TimestampedOffset firstAtOrAfter(BatchView batch, long start, long timestampMs) {
         int leaderEpoch = batch.leaderEpoch();
-        RecordCursor cursor = RecordCursor.skippingDamage().open(batch);
+        RecordCursor cursor = RecordCursor.skippingDamage()
+                .reportingGrowth(LargeAllocations::beforeGrowth)
+                .open(batch);
         while (cursor.next()) {
             RecordView record = cursor.record();
             if (record.timestampMs() >= timestampMs && record.offset() >= start) {
@@ -253,7 +256,9 @@ public final class LogReader {
             return batch.maxTimestamp();
         }
         long greatest = Segment.NO_TIMESTAMP;
-        RecordCursor cursor = RecordCursor.skippingDamage().open(scanner.whole());
+        RecordCursor cursor = RecordCursor.skippingDamage()
+                .reportingGrowth(LargeAllocations::beforeGrowth)
+                .open(scanner.whole());
         while (cursor.next()) {
             if (cursor.record().offset() >= start) {
                 greatest = Math.max(greatest, cursor.record().timestampMs());
