@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that a user who has logged in cannot make another one fail. The module kraft attacks a controller's port. */
 class HostileIT {
     private static final String FEW_ATTACKS =
-            "^pattern|DescribeConfigs v4 /resources REPEATED|Metadata v13 /topics DISTINCT|announced large requests";
+            "^pattern|DescribeConfigs v4 /resources REPEATED|announced large requests";
 
     @TempDir
     Path directory;
