@@ -42,7 +42,7 @@ final class StepAside {
     private final Map<PartitionLog, Copy> copies = new HashMap<>();
     private final Set<PartitionLog> wereAside = new HashSet<>();
     private final Set<PartitionLog> handingOver = new HashSet<>();
-private final Map<Partition, Long> ledSinceMs = new HashMap<>();
+    private final Map<Partition, Long> ledSinceMs = new HashMap<>();
     private ClusterImage image;
     private boolean isScheduled;
 
@@ -134,7 +134,7 @@ private final Map<Partition, Long> ledSinceMs = new HashMap<>();
         copies.keySet().removeIf(log -> log.isDeleted() || log.damage().isSound());
         wereAside.removeIf(PartitionLog::isDeleted);
         handingOver.removeIf(PartitionLog::isDeleted);
-ledSinceMs.keySet().removeIf(Partition::isClosed);
+        ledSinceMs.keySet().removeIf(Partition::isClosed);
         isScheduled = !causes.isEmpty();
         for (Partition each : partitions.all()) {
             AsideRules rules = rulesOf(each);
@@ -195,7 +195,9 @@ ledSinceMs.keySet().removeIf(Partition::isClosed);
     /** A damaged log can be the longest one. It then must not rely on the leader, which is about to hand over to it. */
     private boolean mayBeSuccessor(Partition replica, AsideRules rules) {
         long nowMs = scheduler.nowMs();
-        return replica.wasCompared() && rules.hasOtherLeader() && nowMs - ledSinceMs.computeIfAbsent(replica, any -> nowMs) < HANDOVER_MS;
+        return replica.wasCompared()
+                && rules.hasOtherLeader()
+                && nowMs - ledSinceMs.computeIfAbsent(replica, any -> nowMs) < HANDOVER_MS;
     }
 
     /** Returns whether another broker leads the partition of a replica. */
@@ -207,7 +209,11 @@ ledSinceMs.keySet().removeIf(Partition::isClosed);
     /** Returns whether another replica has taken over, so that the damaged part of a log may be set aside. */
     synchronized boolean isRelieved(Partition replica) {
         AsideRules rules = rulesOf(replica);
-        return rules != null && rules.isAside() && !rules.isInSync() && rules.hasOtherLeader() && !mayBeSuccessor(replica, rules);
+        return rules != null
+                && rules.isAside()
+                && !rules.isInSync()
+                && rules.hasOtherLeader()
+                && !mayBeSuccessor(replica, rules);
     }
 
     /** Sets whether an incomplete replica is to be elected, so that it can add a successor to the ISR. */

@@ -218,7 +218,8 @@ final class UncleanRecovery {
         /** A replica that is only behind has been interrupted in its handover, or its successor has failed. */
         private void whileAwaited(PartitionImage state, ReplicaSettings settings, long nowMs) throws IOException {
             LogDamage damage = replica.log().damage();
-            boolean awaitsOther = !compare().candidates().containsAll(state.eligibleLeaders()) && !settings.allowsUncleanElection();
+            boolean awaitsOther =
+                    !compare().candidates().containsAll(state.eligibleLeaders()) && !settings.allowsUncleanElection();
             boolean isDue = activeEpoch(self) != INACTIVE
                     && !(damage.isBehind() && (awaitsOther || mustWait(true, settings, nowMs)));
             boolean hasSuccessor = successor(state, settings) != self;

@@ -225,14 +225,17 @@ public final class PartitionLog {
      * Reports the damage that a read has met, if any. A read also fails if its batches are removed meanwhile.
      *
      * @param truncations the number of truncations before the read
+     * @return whether the log is damaged
      */
-    public void onReadFailed(IOException cause, int truncations) {
+    public boolean onReadFailed(IOException cause, int truncations) {
         if (cause instanceof CorruptLogException found
                 && !isDeleted
                 && Arrays.stream(segments.all()).anyMatch(each -> each.hasFile(found.file()))
                 && truncator.count() == truncations) {
             damage.report(found);
+            return true;
         }
+        return false;
     }
 
     /**

@@ -1,11 +1,11 @@
 package io.splashdam.broker.partition;
 
-import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.log.CleaningSnapshot;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.EpochEnd;
+import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.OffsetOutOfRangeException;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.WrittenBatches;
@@ -49,7 +49,7 @@ public final class Partition {
     private volatile boolean isInSync;
     private volatile boolean isUnderReplicated;
     private volatile boolean wasRead;
-private volatile boolean wasCompared;
+    private volatile boolean wasCompared;
     private volatile boolean closed;
 
     /** Creates the partition of a single node. All records of a recovered log are durable, so they are committed. */

@@ -51,7 +51,7 @@ public record LogComparison(int self, SortedMap<Integer, ReplicaLog> logs) {
     }
 
     /** Returns the replicas that have responded and can lead. */
-public List<Integer> candidates() {
+    public List<Integer> candidates() {
         return logs.keySet().stream()
                 .filter(id -> logOf(id).state() != State.INCOMPLETE)
                 .toList();

@@ -135,11 +135,11 @@ public final class LogCleaning {
             isDone = true;
         } catch (IOException | RuntimeException e) {
             isDone = true;
-            if (e instanceof CorruptLogException damage) {
-                log.onReadFailed(damage, view.truncations());
-            }
             discard(e);
-            throw e;
+            // Retention may have deleted the files of a segment meanwhile.
+            if (!(e instanceof CorruptLogException damage) || log.onReadFailed(damage, view.truncations())) {
+                throw e;
+            }
         }
         if (isDone) {
             discard(null);

@@ -1,8 +1,8 @@
 package io.splashdam.broker.simulation.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static io.splashdam.broker.simulation.cluster.Machine.Failure.KILL;
 import static io.splashdam.broker.simulation.cluster.Machine.Failure.POWER_LOSS;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.log.disk.LogFiles;
@@ -131,7 +131,8 @@ class DamageHistoriesTest {
         Script script = script(Map.of());
         script.commit(KEYS);
         script.fail(1, KILL);
-        String text = UTF_8.decode(LogFiles.read(disk(script), "splashdam.properties")).toString();
+        String text = UTF_8.decode(LogFiles.read(disk(script), "splashdam.properties"))
+                .toString();
 
         disk(script).flip("splashdam.properties", text.indexOf("checksum"), 1);
         disk(script).flip("splashdam.properties", text.indexOf("node.id"), 1);

@@ -112,11 +112,10 @@ final class ReplicaObserver {
 
     private void check(Invariant.Observation seen) throws IOException {
         LogDamage damage = seen.replica().log().damage();
-        if (damage.isDamaged() && damage.isIncomplete() && !seen.replica().isLeader()) {
-            // It serves nobody, and does not know its transactions.
-            return;
-        }
-        for (Invariant invariant : INVARIANTS) {
+        // Such a replica serves nobody, and does not know its transactions.
+        boolean isUnusable =
+                damage.isDamaged() && damage.isIncomplete() && !seen.replica().isLeader();
+        for (Invariant invariant : isUnusable ? List.of(new RecoveryKeepsFlushedRecords()) : INVARIANTS) {
             String violation =
                     seen.history().isProtected() || invariant.holdsAfterLoss() ? invariant.findViolation(seen) : null;
             if (violation != null) {

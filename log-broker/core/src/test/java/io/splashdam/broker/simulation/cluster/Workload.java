@@ -209,8 +209,15 @@ final class Workload {
             logs.put(id, replica.describeLog());
         }
         return awaited.stream()
-                .filter(id -> logs.containsKey(id) && cluster.machine(id).replica(partition.id).log().damage().isIncomplete())
-                .anyMatch(id -> logs.get(id).state() != ReplicaLog.State.INCOMPLETE ? new LogComparison(id, logs).candidates().containsAll(awaited) : new LogComparison(id, logs)
+                .filter(id -> logs.containsKey(id)
+                        && cluster.machine(id)
+                                .replica(partition.id)
+                                .log()
+                                .damage()
+                                .isIncomplete())
+                .anyMatch(id -> logs.get(id).state() != ReplicaLog.State.INCOMPLETE
+                        ? new LogComparison(id, logs).candidates().containsAll(awaited)
+                        : new LogComparison(id, logs)
                                 .withAllCommitted(logs.size(), partition.requiredInSync())
                                 .isPresent());
     }
