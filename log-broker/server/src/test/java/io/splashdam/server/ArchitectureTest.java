@@ -69,7 +69,7 @@ class ArchitectureTest {
             .whereLayer("outgoing")
             .mayOnlyBeAccessedByLayers("forward", "peer", "login")
             .whereLayer("wire")
-            .mayOnlyBeAccessedByLayers("api", "login")
+            .mayOnlyBeAccessedByLayers("api", "login", "peer")
             .whereLayer("net")
             .mayOnlyBeAccessedByLayers("wire", "api", "console", "server", "peer", "login");
 

@@ -1,5 +1,6 @@
 package io.splashdam.broker.record;
 
+import io.splashdam.broker.limit.HeapBusyException;
 import java.io.IOException;
 
 /**
@@ -81,7 +82,7 @@ public enum Compression {
     void decompress(byte[] from, int start, int length, BoundedBytes into) {
         try {
             codec().decompress(from, start, length, into);
-        } catch (MalformedBatchException e) {
+        } catch (MalformedBatchException | HeapBusyException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
             // The codecs throw different exceptions for damaged bytes.

@@ -1,27 +1,34 @@
 package io.splashdam.broker.supervision;
 
+import io.splashdam.broker.limit.HeapBusyException;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets only one thread of a group at a time expand a client's bytes to a large part of the heap. Otherwise the limits on
- * a decoded request and on a decompressed batch would be multiplied by the number of threads (ADR 82). Thread-safe.
+ * Lets only one network thread of the process at a time expand a client's bytes to a large part of the heap. Otherwise
+ * the limits on a decoded request and on a decompressed batch would be multiplied by the number of threads (ADR 82). No
+ * thread blocks: the others serve small requests, and keep their place in the queue by trying again.
  */
 public final class LargeAllocations {
     private static final long LARGE_BYTES = Runtime.getRuntime().maxMemory() / 64;
 
-    /** A thread that hangs must not stop the others. */
-    private static final long MAX_WAIT_MS = 10_000;
+    /** Longer than the pause between two attempts. */
+    private static final long PLACE_KEPT_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** Null for threads without a group, and for those that have waited since their last release. */
-    private static final ThreadLocal<@Nullable ReentrantLock> GROUP_LOCK = new ThreadLocal<>();
+    private static final ThreadLocal<Boolean> TAKES_PART = ThreadLocal.withInitial(() -> false);
 
-    private final ReentrantLock lock = new ReentrantLock(true);
+    /** The time of the last attempt of each waiting thread. Guarded by the class. */
+    private static final Map<Thread, Long> queue = new LinkedHashMap<>();
 
-    /** Runs a thread as a member of this group. It must call {@link #release} after each piece of work. */
-    public void run(Runnable thread) {
-        GROUP_LOCK.set(lock);
+    private static volatile @Nullable Thread holder;
+
+    private LargeAllocations() {}
+
+    /** Runs a thread that takes part. It must call {@link #release} after each piece of work. */
+    public static void run(Runnable thread) {
+        TAKES_PART.set(true);
         try {
             thread.run();
         } finally {
@@ -29,24 +36,31 @@ public final class LargeAllocations {
         }
     }
 
-    /** Blocks if memory is about to become large, until no other thread of the current one's group has such memory. */
+    /**
+     * Announces that the memory of the current work grows.
+     *
+     * @throws HeapBusyException if it becomes large, and it is another thread's turn
+     */
     public static void beforeGrowth(long toBytes) {
-        ReentrantLock lock = toBytes > LARGE_BYTES ? GROUP_LOCK.get() : null;
-        if (lock != null) {
-            GROUP_LOCK.set(null);
-            try {
-                var unused = lock.tryLock(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
-            } catch (InterruptedException stopping) {
-                Thread.currentThread().interrupt();
-            }
+        if (toBytes > LARGE_BYTES && !Thread.currentThread().equals(holder) && TAKES_PART.get()) {
+            acquire(Thread.currentThread(), System.nanoTime());
         }
     }
 
-    /** Lets the next thread continue. The memory of the current one must be garbage, or counted in a limit. */
-    public void release() {
-        GROUP_LOCK.set(lock);
-        if (lock.isHeldByCurrentThread()) {
-            lock.unlock();
+    private static synchronized void acquire(Thread thread, long nowNs) {
+        queue.put(thread, nowNs);
+        queue.values().removeIf(triedNs -> nowNs - triedNs > PLACE_KEPT_NS);
+        if (holder != null || !queue.keySet().iterator().next().equals(thread)) {
+            throw new HeapBusyException();
+        }
+        queue.remove(thread);
+        holder = thread;
+    }
+
+    /** Ends the turn of the current thread. Its memory must be garbage, or counted in a limit. */
+    public static void release() {
+        if (Thread.currentThread().equals(holder)) {
+            holder = null;
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.splashdam.kraft.controller;
 
 import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.supervision.LargeAllocations;
 import io.splashdam.kraft.concurrent.Components;
 import io.splashdam.kraft.formation.NodeStatus;
 import io.splashdam.server.login.NodeAuthentication;
@@ -33,6 +34,8 @@ public final class ControllerListener implements FrameHandler {
     /** Kafka's decoder creates objects for all tagged fields of a header. */
     private static final int MAX_HEADER_BYTES = 64 << 10;
 
+    private static final long MAX_HEAP_PER_BYTE = 256;
+
     private final Supplier<NodeStatus> status;
     private volatile @Nullable ControllerApis apis;
 
@@ -64,6 +67,8 @@ public final class ControllerListener implements FrameHandler {
 
     @Override
     public void onFrame(Connection connection, Frame frame) {
+        // The connection can only postpone the frame before it is used, so this assumes the worst.
+        LargeAllocations.beforeGrowth(frame.sizeBytes() * MAX_HEAP_PER_BYTE);
         ByteBuffer bytes = copy(frame);
         PendingResponse pending = connection.expectResponse();
         Request request;

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -49,6 +50,16 @@ record DescribeConfigs(AdvertisedListener listener, Supplier<ClusterImage> image
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             DescribeConfigsRequestData request, RequestContext requestContext) {
+        // A large response may have to wait for the heap.
+        var response = new CompletableFuture<ApiMessage>();
+        return Futures.inTurns(
+                        requestContext.turns(),
+                        List.of(request),
+                        all -> response.complete(describeAll(all, requestContext)))
+                .thenCompose(done -> response);
+    }
+
+    private ApiMessage describeAll(DescribeConfigsRequestData request, RequestContext requestContext) {
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
         long bytes = 0;
         for (DescribeConfigsResource resource : request.resources()) {
@@ -62,7 +73,7 @@ record DescribeConfigs(AdvertisedListener listener, Supplier<ClusterImage> image
             response.results()
                     .add(result.setResourceType(resource.resourceType()).setResourceName(resource.resourceName()));
         }
-        return Futures.completed(response);
+        return response;
     }
 
     private static long bytesOf(DescribeConfigsResourceResult config) {

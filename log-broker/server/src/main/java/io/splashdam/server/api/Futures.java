@@ -2,8 +2,8 @@ package io.splashdam.server.api;
 
 import io.splashdam.broker.coordinator.Slices;
 import io.splashdam.server.net.Turns;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,13 +22,14 @@ final class Futures {
     /** Passes each item to {@code action}, in several turns if that takes long. Stops if the connection closes. */
     static <T> CompletionStage<Boolean> inTurns(Turns turns, List<T> items, Consumer<T> action) {
         var done = new CompletableFuture<Boolean>();
-        Iterator<T> remaining = items.iterator();
+        var remaining = new ArrayDeque<>(items);
         turns.repeat(
                 () -> {
-                    if (remaining.hasNext()) {
-                        action.accept(remaining.next());
+                    if (!remaining.isEmpty()) {
+                        action.accept(remaining.element());
+                        remaining.remove();
                     }
-                    return remaining.hasNext();
+                    return !remaining.isEmpty();
                 },
                 isComplete -> {
                     if (isComplete) {

@@ -67,8 +67,7 @@ final class Produce {
     private static final class ThreadBuffers {
         private final BatchCheck check = new BatchCheck(LargeAllocations::beforeGrowth);
 
-        /** Needs no limit of its own, because the validation has already limited the decompressed size. */
-        private final CompressionConversion conversion = new CompressionConversion(Integer.MAX_VALUE - 8);
+        private final CompressionConversion conversion = new CompressionConversion(TopicRules.MAX_HEAP_BYTES);
     }
 
     Produce(
@@ -166,12 +165,13 @@ final class Produce {
         /** Returns whether further rows remain. */
         boolean checkNextRow() {
             if (nextRow < rows.length) {
-                int row = nextRow++;
+                int row = nextRow;
                 if (isAllowed) {
                     rows[row] = held(row, check(request, row, response, permissions, nowMs));
                 } else {
                     response.fail(row, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, null);
                 }
+                nextRow++;
             }
             if (nextRow == rows.length) {
                 transaction = transactionOf(request, rows, response);

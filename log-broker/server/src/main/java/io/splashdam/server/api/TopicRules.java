@@ -22,7 +22,7 @@ final class TopicRules {
      * The heap that one batch may take while it is decompressed or converted. A producer splits a batch
      * that is refused as too large and sends it again.
      */
-    static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 8;
+    static final int MAX_HEAP_BYTES = (int) Math.min(Runtime.getRuntime().maxMemory() / 8, Integer.MAX_VALUE - 8);
 
     /** When this many topics are cached, the cache is cleared, so that deleted topics do not accumulate. */
     private static final int MAX_CACHED_TOPICS = 100_000;
@@ -71,7 +71,7 @@ final class TopicRules {
                 true,
                 false,
                 false,
-                (int) Math.min(settings.maxDecompressedMessageBytes(), MAX_HEAP_BYTES));
+                Math.min(settings.maxDecompressedMessageBytes(), MAX_HEAP_BYTES));
         return new Rules(topic, broker, batches, CompressionConversion.ofTopic(settings.compressionType()));
     }
 }

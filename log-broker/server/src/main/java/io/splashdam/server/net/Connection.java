@@ -2,6 +2,7 @@ package io.splashdam.server.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.splashdam.broker.limit.HeapBusyException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
@@ -459,6 +460,14 @@ public final class Connection {
         turns().beginWork();
         try {
             socketListener.handler().onFrame(this, new Frame(frame));
+        } catch (HeapBusyException busy) {
+            if (currentFrameBytes < 0) {
+                fail(busy);
+            } else {
+                assembler.putBack(frame);
+                currentFrameBytes = -1;
+                turns().backOff();
+            }
         } catch (RuntimeException | Error unexpected) {
             fail(unexpected);
         }

@@ -26,14 +26,13 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup implements Sup
                 count,
                 new DefaultThreadFactory(name, true),
                 hasEpoll ? EpollWithoutHangUp.newFactory() : NioIoHandler.newFactory(),
-                traits,
-                new LargeAllocations());
+                (Object) traits);
         forEach(loop -> threads.add(((Loop) loop).progress));
     }
 
     @Override
     protected IoEventLoop newChild(Executor executor, IoHandlerFactory handlers, Object... args) {
-        return new Loop(this, executor, handlers, (Trait[]) args[0], (LargeAllocations) args[1]);
+        return new Loop(this, executor, handlers, (Trait[]) args[0]);
     }
 
     @Override
@@ -43,16 +42,9 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup implements Sup
 
     private static final class Loop extends SingleThreadIoEventLoop {
         private final Progress progress;
-        private final LargeAllocations allocations;
 
-        Loop(
-                IoEventLoopGroup group,
-                Executor executor,
-                IoHandlerFactory handlers,
-                Trait[] traits,
-                LargeAllocations allocations) {
+        Loop(IoEventLoopGroup group, Executor executor, IoHandlerFactory handlers, Trait[] traits) {
             super(group, executor, handlers);
-            this.allocations = allocations;
             progress = new Progress(this::requestStep, traits);
         }
 
@@ -66,13 +58,13 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup implements Sup
 
         @Override
         protected void run() {
-            allocations.run(() -> progress.run(super::run));
+            LargeAllocations.run(() -> progress.run(super::run));
         }
 
         @Override
         protected int runIo() {
             Progress.advance();
-            allocations.release();
+            LargeAllocations.release();
             return super.runIo();
         }
     }

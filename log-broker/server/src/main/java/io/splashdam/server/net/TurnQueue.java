@@ -61,6 +61,12 @@ final class TurnQueue {
         }
     }
 
+    /** Ends the turn, and delays the next one. */
+    void backOff() {
+        usedNs = Math.max(usedNs, LONG_TURN_NS);
+        scheduleNextTurn();
+    }
+
     void add(Turns connection) {
         waiting.add(connection);
         scheduleNextTurn();

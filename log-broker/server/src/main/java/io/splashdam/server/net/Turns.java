@@ -1,5 +1,6 @@
 package io.splashdam.server.net;
 
+import io.splashdam.broker.limit.HeapBusyException;
 import io.splashdam.broker.supervision.Progress;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +59,8 @@ public final class Turns {
 
     /**
      * Calls {@code step} until it returns false. If that takes longer than a turn, it continues in later turns, and the
-     * connection pauses meanwhile. Must be called while a frame is processed.
+     * connection pauses meanwhile. Must be called while a frame is processed. A step that throws a {@link
+     * HeapBusyException} is repeated.
      *
      * @param done is called once, with false if a step has thrown an exception or the connection has closed before the end
      */
@@ -66,8 +68,14 @@ public final class Turns {
         boolean hasMore = !isCancelled;
         try {
             while (hasMore) {
-                hasMore = step.getAsBoolean();
-                if (hasMore && System.nanoTime() - startNs >= TurnQueue.TURN_NS) {
+                boolean isHeapBusy = false;
+                try {
+                    hasMore = step.getAsBoolean();
+                } catch (HeapBusyException e) {
+                    isHeapBusy = true;
+                    backOff();
+                }
+                if (isHeapBusy || (hasMore && System.nanoTime() - startNs >= TurnQueue.TURN_NS)) {
                     connection.pause();
                     defer(() -> {
                         repeat(step, done);
@@ -81,6 +89,10 @@ public final class Turns {
             throw unexpected;
         }
         done.accept(!isCancelled);
+    }
+
+    void backOff() {
+        queue.backOff();
     }
 
     boolean isOver() {

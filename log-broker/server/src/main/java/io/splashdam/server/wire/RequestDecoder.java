@@ -2,6 +2,7 @@ package io.splashdam.server.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.splashdam.broker.limit.HeapBusyException;
 import io.splashdam.server.net.Frame;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiMessageType;
@@ -44,8 +45,9 @@ public final class RequestDecoder {
     }
 
     /**
-     * Decodes {@code frame}, without releasing it. Never throws: a malformed frame yields {@link
-     * DecodedRequest.Invalid}.
+     * Decodes {@code frame}, without releasing it. A malformed frame yields {@link DecodedRequest.Invalid}.
+     *
+     * @throws HeapBusyException if the frame must be decoded again later
      */
     public DecodedRequest decode(Frame frame) {
         return decode(frame.bytes());
@@ -71,8 +73,10 @@ public final class RequestDecoder {
         }
         try {
             return decode(api, new ByteBufReadable(frame));
-            // The generated classes throw many types of exceptions for malformed requests.
+        } catch (HeapBusyException busy) {
+            throw busy;
         } catch (RuntimeException malformed) {
+            // The generated classes throw many types of exceptions for malformed requests.
             return new DecodedRequest.Invalid("cannot decode a request of " + bytes + " bytes with API key " + apiKey
                     + ", version " + version + ": " + malformed.getMessage());
         }
