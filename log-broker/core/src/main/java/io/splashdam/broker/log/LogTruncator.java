@@ -52,6 +52,7 @@ public final class LogTruncator {
         LogEnd newEnd;
         try {
             newEnd = LogReader.endBefore(all, log.end(), Math.max(offset, log.startOffset()));
+            requireFile(newEnd.segment());
             if (newEnd.offset() > newEnd.segment().baseOffset()) {
                 newEnd.segment().transactions().load();
             }
@@ -68,6 +69,14 @@ public final class LogTruncator {
         }
         Segment[] keptSegments = Arrays.copyOf(all, LogReader.segmentOf(all, offset) + 1);
         return new LogCheckpoint.Truncation(log.startOffset(), newEnd, () -> finishTruncation(keptSegments, newEnd));
+    }
+
+    /** Writes to an open file succeed although it is lost, and the new checkpoint may no longer expect it. */
+    private void requireFile(Segment last) throws CorruptLogException {
+        String path = last.file().path();
+        if (LogReader.limitOf(last, log.end()) > 0 && !services.disk().exists(path)) {
+            throw new CorruptLogException(path, 0, last.baseOffset(), "the file is missing");
+        }
     }
 
     /** Prepares to replace the whole log by an empty one that starts at {@code offset}. */

@@ -1,5 +1,7 @@
 package io.splashdam.broker.simulation.cluster;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -34,6 +36,12 @@ class ClusterSimulationTest {
             assertThat(events.get(each)).as(each).isGreaterThan(SEEDS / 2);
         }
         assertThat(events.get("partition protected")).isGreaterThan(10 * events.get("partition unprotected"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {4_556, 6_523, 9_132, 14_197})
+    void theInvariantsHoldForSeedsThatHaveFoundDefects(long seed) {
+        assertThat(simulation.run(seed).counts()).containsKey("partition protected");
     }
 
     @Test
