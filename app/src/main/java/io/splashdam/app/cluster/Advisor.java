@@ -55,7 +55,8 @@ final class Advisor {
             add(
                     "offline",
                     "no leader for " + names(cluster.offline()),
-                    "start the last in-sync or eligible replicas; if they are lost, `splashdam elect-leaders --election-type unclean` gives up their latest records");
+                    "start the last in-sync or eligible replicas. If they run, follow the event leader.undecided in their logs."
+                            + " If they are lost, `splashdam elect-leaders --election-type unclean --topic NAME` gives up their latest records");
         }
         if (!cluster.underMinInSync().isEmpty()) {
             add(

@@ -82,8 +82,6 @@ public final class ClusterCommand implements Callable<Integer> {
             return ExitCode.OK.number();
         }
         throw new CommandFailure(
-                ExitCode.FAILED,
-                String.join(", ", status.problems()),
-                "start the nodes that are down, and check the logs of those that lag");
+                ExitCode.FAILED, String.join(", ", status.problems()), "follow the advice in the report");
     }
 }

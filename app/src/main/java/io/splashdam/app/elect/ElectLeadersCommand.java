@@ -82,7 +82,10 @@ public final class ElectLeadersCommand implements Callable<Integer> {
     @Option(names = "--path-to-json-file", paramLabel = "FILE", description = "JSON file with partitions.")
     private @Nullable Path file;
 
-    @Option(names = "--dry-run", description = "Only show which leaders would change.")
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Only show which leaders would change. After an unclean election, a longer log may take over.")
     private boolean dryRun;
 
     /** Creates the command. */

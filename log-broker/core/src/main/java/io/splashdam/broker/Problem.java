@@ -56,7 +56,7 @@ public record Problem(Kind kind, String reason) {
 
     /** Returns the problem with the threads of a node, if it has one. */
     static List<Problem> ofThreads(Supervisor.Findings findings) {
-        String remedy = "; the log has the stack; check the disk, then restart the node";
+        String remedy = "; the log has the stack; check the disk, and restart the node unless it recovers";
         return findings.isSound()
                 ? List.of()
                 : List.of(new Problem(Kind.THREAD_FAILED, String.join(", ", findings.troubles()) + remedy));

@@ -82,8 +82,8 @@ final class Repairs {
                     .with("reason", replica.log().damage().reason())
                     .with(
                             "remedy",
-                            "no other replica is known to have all records; start all brokers, or accept a"
-                                    + " loss with splashdam elect-leaders --election-type unclean or splashdam repair --data")
+                            "no other replica is known to have all records; start all brokers; if that does not"
+                                    + " help, follow the event leader.undecided of a replica, or see splashdam repair --help")
                     .toString());
         }
     }

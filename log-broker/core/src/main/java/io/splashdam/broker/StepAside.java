@@ -153,7 +153,8 @@ final class StepAside {
         if (rules.isAside()) {
             wereAside.add(replica.log());
         }
-        return rules.next(conditionOf(replica, rules), replica.endOffset() > 0, wereAside.contains(replica.log()));
+        boolean isUsed = replica.endOffset() > 0 || replica.log().damage().hasBeenInSync();
+        return rules.next(conditionOf(replica, rules), isUsed, wereAside.contains(replica.log()));
     }
 
     private void send(List<TopicIdPartition> replicas, boolean isAside, Runnable then) {

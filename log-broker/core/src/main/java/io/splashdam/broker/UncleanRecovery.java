@@ -148,6 +148,7 @@ final class UncleanRecovery {
         private long startMs = Long.MAX_VALUE;
         private long chosenMs = Long.MIN_VALUE;
         private boolean hasReportedWait;
+        private int reportedLogs;
         private @Nullable Map<Integer, Long> proposedIsr;
         private volatile boolean isProposing;
 
@@ -228,7 +229,32 @@ final class UncleanRecovery {
                 report(self);
                 damage.markComplete();
                 stepAside.wakeUp();
+            } else if (isDue && !hasSuccessor && nowMs - startMs >= RESPONSE_MS) {
+                reportChoices();
             }
+        }
+
+        /** Logs again when further replicas have responded. */
+        private void reportChoices() {
+            LogComparison comparison = compare();
+            if (reportedLogs == comparison.logs().size()) {
+                return;
+            }
+            reportedLogs = comparison.logs().size();
+            String remedy = comparison.candidates().contains(comparison.longest())
+                    ? "run splashdam elect-leaders --election-type unclean --topic " + replica.topic() + " --partition "
+                            + replica.number()
+                    : "stop broker " + comparison.longest()
+                            + " and run splashdam repair --data there, because an unclean election would lose its later records";
+            log.warn(EventLine.of("leader.undecided")
+                    .with("partition", replica)
+                    .with("logs", comparison.logs())
+                    .with(
+                            "remedy",
+                            missing().isEmpty()
+                                    ? remedy
+                                    : "start the brokers " + missing() + "; if they are lost, " + remedy)
+                    .toString());
         }
 
         /** Returns this broker if its incomplete replica has no successor. */

@@ -39,11 +39,11 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
     /**
      * Returns the next request.
      *
-     * @param hasRecords whether the log has ever had records. The replica of a replaced disk must not become the leader
+     * @param isUsed whether the log has had records or has been in sync. That of a replaced disk must not lead
      * @param wasAside whether this process has seen the replica aside. Otherwise an empty one may be on a replaced disk,
      *     and still be listed as the last in-sync replica by a controller without eligible leaders
      */
-    public Step next(Condition condition, boolean hasRecords, boolean wasAside) {
+    public Step next(Condition condition, boolean isUsed, boolean wasAside) {
         if (condition == Condition.HANDING_OVER
                 && (state.awaits(self) || state.isr().equals(List.of(self)))) {
             return state.leader() == self ? Step.NONE : Step.RETURN;
@@ -54,8 +54,8 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
         }
         if (state.leader() == PartitionImage.NO_LEADER) {
             // The controller elects a replica not when it returns, but at the next request.
-            boolean isDue = isAside() || (isActive(self) && (hasRecords || wasAside));
-            return isDue && isLastResort(hasRecords) ? Step.RETURN : Step.NONE;
+            boolean isDue = isAside() || (isActive(self) && (isUsed || wasAside));
+            return isDue && isLastResort(isUsed) ? Step.RETURN : Step.NONE;
         }
         if (condition == Condition.SOUND) {
             return isAside() && isInSync() ? Step.RETURN : Step.NONE;
@@ -64,9 +64,9 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
         return isDue && (hasOtherLeader() || hasSuccessor()) ? Step.LEAVE : Step.NONE;
     }
 
-    private boolean isLastResort(boolean hasRecords) {
+    private boolean isLastResort(boolean isUsed) {
         boolean isEligible = isInSync() || state.eligibleLeaders().contains(self);
-        return (state.awaits(self) && (isEligible || hasRecords)) || (hasRecords && isAside());
+        return (state.awaits(self) && (isEligible || isUsed)) || (isUsed && isAside());
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.splashdam.broker.replication;
 
 import io.splashdam.broker.replication.ReplicaLog.State;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -48,6 +50,13 @@ public record LogComparison(int self, SortedMap<Integer, ReplicaLog> logs) {
             }
         }
         return OptionalInt.empty();
+    }
+
+    /** Returns the replica with the highest end offset, even if it cannot lead. One that can is preferred. */
+    public int longest() {
+        return Collections.max(
+                logs.keySet(),
+                Comparator.comparingLong((Integer id) -> logOf(id).endOffset()).thenComparing(candidates()::contains));
     }
 
     /** Returns the replicas that have responded and can lead. */

@@ -29,6 +29,14 @@ class LogComparisonTest {
     }
 
     @Test
+    void anOperatorIsOnlyReferredToADamagedLogIfItIsLonger() {
+        assertThat(compare(log(INCOMPLETE, "11"), log(UNCERTAIN, "1")).longest())
+                .isEqualTo(1);
+        assertThat(compare(log(INCOMPLETE, "11"), log(UNCERTAIN, "11")).longest())
+                .isEqualTo(2);
+    }
+
+    @Test
     void aSuccessorMustReachEveryHighWatermark() {
         assertThat(compare(log(INCOMPLETE, "11|"), log(COMPLETE, "1")).withAllCommitted(2, 2))
                 .isEmpty();

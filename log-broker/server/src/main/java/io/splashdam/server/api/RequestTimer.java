@@ -5,9 +5,13 @@ import io.splashdam.server.net.Connection;
 import io.splashdam.server.wire.RequestHeader;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Measures how long requests take and notifies the listeners. Thread-safe. */
 public final class RequestTimer {
+    private static final Logger log = LoggerFactory.getLogger(RequestTimer.class);
+
     private final LongSupplier nanoClock;
     private final List<RequestListener> listeners;
 
@@ -27,6 +31,9 @@ public final class RequestTimer {
 
     /** Called when a request was received. */
     TimedRequest begin(RequestHeader header, Connection connection) {
+        if (log.isDebugEnabled()) {
+            log.debug("Received {} version {} on {}", header.apiName(), header.version(), connection);
+        }
         for (int i = 0; i < listeners.size(); i++) {
             listeners.get(i).onReceived(header);
         }

@@ -65,7 +65,7 @@ final class LogSurvey {
         long end = findGaps(paths, endOffset);
         LogDamage noted = new LogDamage(disk, directory);
         if (noted.isIncomplete()) {
-            add(Math.min(end, noted.offset()), null, "the log may be incomplete: " + noted.reason());
+            add(end, null, "later records may be missing: " + noted.reason());
         }
         long changed = isChanged.entrySet().stream()
                 .filter(Map.Entry::getValue)

@@ -105,6 +105,23 @@ class UncleanRecoveryTest {
     }
 
     @Test
+    void anEmptyLastLeaderReturnsAfterItsRepair() throws IOException {
+        Script empty = new Script(List.of(1), 1, Map.of());
+        empty.cluster.time.runFor(1_500);
+        empty.fail(1, KILL);
+        empty.cluster.machine(1).setDamaged(true);
+        empty.cluster.machine(1).disk().lose("checkpoint");
+        empty.start(1);
+
+        empty.replica(1).log().damage().finishCut(true);
+        empty.replica(1).log().damage().markComplete();
+        empty.fail(1, KILL);
+        empty.start(1);
+
+        empty.awaitLeader(1);
+    }
+
+    @Test
     void anUncleanElectionEndsWithTheLongestLog() throws IOException {
         startInDoubt(3);
         script.start(2);

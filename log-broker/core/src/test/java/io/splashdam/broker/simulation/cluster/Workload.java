@@ -226,7 +226,8 @@ final class Workload {
         Partition replica = cluster.machine(broker).replica(partition.id);
         return replica != null
                 && partition.state().asideReplicas().contains(broker)
-                && (replica.log().damage().isIncomplete() || replica.endOffset() == 0);
+                && (replica.log().damage().isIncomplete()
+                        || (replica.endOffset() == 0 && !replica.log().damage().hasBeenInSync()));
     }
 
     private void deleteTopic() {
