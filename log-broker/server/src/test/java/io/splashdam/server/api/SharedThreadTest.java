@@ -67,6 +67,10 @@ class SharedThreadTest implements FrameHandler {
     void closedConnectionsLeaveOneRequestInTheQueue() throws IOException {
         send(10, REQUEST);
         until(() -> received.get() == 10);
+        for (Socket socket : sockets) {
+            // Only a reset ends a connection that is not read from. Otherwise its request is still processed.
+            socket.setSoLinger(true, 0);
+        }
         closeSockets();
         until(() -> closed.get() == 10);
         send(1, REQUEST);
