@@ -348,8 +348,10 @@ public final class Connection {
             return;
         }
         if (assembler.isInsideFrame() && silentMs >= settings.receiveTimeoutMs()) {
-            close("the rest of a request did not arrive within " + settings.receiveTimeoutMs()
-                    + " ms (request.receive.timeout.ms)");
+            String cause = assembler.missingBudgetBytes() > 0
+                    ? "a request did not fit into its client's share of queued.max.request.bytes"
+                    : "the rest of a request did not arrive";
+            close(cause + " within " + settings.receiveTimeoutMs() + " ms (request.receive.timeout.ms)");
         } else if (silentMs >= settings.idleMs()) {
             channel.close();
         }
