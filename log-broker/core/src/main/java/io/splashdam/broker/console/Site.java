@@ -105,6 +105,16 @@ public final class Site {
         return List.copyOf(connectors.values());
     }
 
+    /** Returns the reports of the applications in this process, and of those that report to its broker. May block briefly. */
+    public List<InstanceReport> instanceReports() {
+        return List.of();
+    }
+
+    /** Returns the reports of connectors, like {@link #instanceReports}. */
+    public List<ConnectorReport> connectorReports() {
+        return List.of();
+    }
+
     /** Returns the metrics of the process and of all components, in the Prometheus text format. */
     public String metrics() {
         List<MetricSource> components = new ArrayList<>(applications.values());

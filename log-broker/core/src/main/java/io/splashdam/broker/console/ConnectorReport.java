@@ -1,0 +1,31 @@
+package io.splashdam.broker.console;
+
+import java.util.List;
+
+/**
+ * Describes a connector in one process at one moment, with the conventions of {@link InstanceReport}.
+ *
+ * @param pipeline the id of its pipeline
+ * @param system the file, table or address on the other side, without secrets
+ * @param topics what a source writes or a sink reads
+ * @param group the group with the offsets of a sink, or empty
+ * @param position how far a source is, for people
+ * @param error the latest failure while it retries or after it has failed, or empty
+ */
+public record ConnectorReport(
+        String pipeline,
+        String name,
+        String host,
+        boolean isSource,
+        String system,
+        List<String> topics,
+        String group,
+        String deadLetterTopic,
+        String state,
+        long timeMs,
+        long records,
+        long rejected,
+        long retries,
+        String position,
+        List<InstanceReport.Input> inputs,
+        String error) {}
