@@ -83,6 +83,7 @@
                     <include>io/splashdam/broker/config/NearestKey*</include>
                     <include>io/splashdam/broker/config/NumericSetting*</include>
                     <include>io/splashdam/broker/config/Unit*</include>
+                    <include>io/splashdam/broker/console/*Report*</include>
                     <include>io/splashdam/broker/failure/**</include>
                   </includes>
                 </filter>

@@ -15,6 +15,11 @@ public interface SinkConnector {
      */
     Sink open(Context context) throws IOException;
 
+    /** Returns the type of the connector with its file, table or host, for people. It must not contain credentials. */
+    default String system() {
+        return getClass().getSimpleName();
+    }
+
     /** Returns what the user has to do before the target receives the results of a reset, without a full stop. */
     default String resetAdvice() {
         return "its target keeps what it has received; empty it, or it gets these results twice";

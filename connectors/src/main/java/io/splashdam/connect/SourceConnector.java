@@ -15,6 +15,16 @@ public interface SourceConnector {
      */
     Source open(Map<String, String> committed) throws IOException;
 
+    /** Returns the type of the connector with its file, table or host, for people. It must not contain credentials. */
+    default String system() {
+        return getClass().getSimpleName();
+    }
+
+    /** Returns a source offset as the console shows it, or an empty string to leave it out. */
+    default String position(String sourcePartition, String offset) {
+        return sourcePartition + ": " + offset;
+    }
+
     /** Returns what the user has to know before the source starts from its beginning again, without a full stop. */
     default String resetAdvice() {
         return "it reads only what its origin still has";

@@ -128,4 +128,19 @@ public record DirectoryWatch(
         }
         return new DirectorySource(this, committed);
     }
+
+    @Override
+    public String system() {
+        return "directory " + directory;
+    }
+
+    @Override
+    public String position(String sourcePartition, String offset) {
+        try {
+            return sourcePartition + ", line " + InboxPosition.parse(offset).line();
+        } catch (IOException e) {
+            // Another source has written the offset.
+            return "";
+        }
+    }
 }

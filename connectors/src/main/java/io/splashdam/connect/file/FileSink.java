@@ -37,4 +37,9 @@ public record FileSink(Path directory, String extension) implements SinkConnecto
     public Sink open(Context context) throws IOException {
         return FileSinkWriter.open(this, context);
     }
+
+    @Override
+    public String system() {
+        return "files in " + directory;
+    }
 }

@@ -97,4 +97,20 @@ public record FileTail(
     public Source open(Map<String, String> committed) throws IOException {
         return new TailSource(this, committed);
     }
+
+    @Override
+    public String system() {
+        return "file " + path.getFileName();
+    }
+
+    @Override
+    public String position(String sourcePartition, String offset) {
+        try {
+            TailPosition at = TailPosition.parse(offset);
+            return at.state() == TailPosition.State.READING ? "line " + at.line() + ", byte " + at.position() : "";
+        } catch (IOException e) {
+            // Some offsets are properties of the log, not positions.
+            return "";
+        }
+    }
 }

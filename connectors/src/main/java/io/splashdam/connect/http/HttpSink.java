@@ -81,4 +81,9 @@ public record HttpSink(
         }
         return new HttpSinkWriter(this, context.committed());
     }
+
+    @Override
+    public String system() {
+        return "http " + target.url().getHost();
+    }
 }

@@ -65,4 +65,9 @@ public record JdbcSink(
     public Sink open(Context context) throws IOException {
         return JdbcSinkWriter.open(this, context);
     }
+
+    @Override
+    public String system() {
+        return "table " + table;
+    }
 }

@@ -73,4 +73,9 @@ public record JdbcSource(
     public Source open(Map<String, String> committed) throws IOException {
         return JdbcSourceReader.open(this, JdbcPosition.parse(committed.get(table), timestamp != null));
     }
+
+    @Override
+    public String system() {
+        return "table " + table;
+    }
 }

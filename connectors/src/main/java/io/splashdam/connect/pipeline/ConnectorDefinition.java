@@ -2,15 +2,8 @@ package io.splashdam.connect.pipeline;
 
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SourceConnector;
-import io.splashdam.connect.file.DirectoryWatch;
-import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
-import io.splashdam.connect.http.HttpSink;
-import io.splashdam.connect.jdbc.JdbcSink;
-import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.List;
 import java.util.Objects;
@@ -41,23 +34,7 @@ public record ConnectorDefinition(
 
     /** Returns the type of the connector with its file, table or host. It contains no credentials. */
     public String system() {
-        Object connector = Objects.requireNonNull(source != null ? source : sink);
-        if (connector instanceof FileTail file) {
-            return "file " + file.path().getFileName();
-        } else if (connector instanceof DirectoryWatch watch) {
-            return "directory " + watch.directory();
-        } else if (connector instanceof FileSink files) {
-            return "files in " + files.directory();
-        } else if (connector instanceof JdbcSource jdbc) {
-            return "table " + jdbc.table();
-        } else if (connector instanceof JdbcSink jdbc) {
-            return "table " + jdbc.table();
-        } else if (connector instanceof HttpSink http) {
-            return "http " + http.target().url().getHost();
-        }
-        return connector instanceof TopicSource
-                ? "another cluster"
-                : connector.getClass().getSimpleName();
+        return source != null ? source.system() : Objects.requireNonNull(sink).system();
     }
 
     /** Returns a copy whose source ends when there is no more input. */

@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -73,7 +74,13 @@ abstract class ConnectorTask implements Runnable {
         thread.setDaemon(true);
     }
 
+    /** Holds what differs between the reports of sources and sinks. */
+    record Ends(String system, List<String> topics, String group, String position) {}
+
     abstract boolean isSource();
+
+    /** Called by any thread. */
+    abstract Ends ends();
 
     /** Joins the election of the node that runs this connector. Returns null if the log has no elections. */
     abstract @Nullable Election joinElection();

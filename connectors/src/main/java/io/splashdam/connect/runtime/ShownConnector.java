@@ -1,18 +1,22 @@
 package io.splashdam.connect.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.broker.console.Component;
+import io.splashdam.broker.console.ConnectorComponent;
+import io.splashdam.broker.console.ConnectorReport;
 import io.splashdam.broker.console.Health;
 import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.metrics.InputLags.Lag;
+import io.splashdam.streams.engine.metrics.ThisProcess;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Presents a connector on an HTTP server. Thread-safe. */
-record ShownConnector(String pipeline, ConnectorTask task) implements Component {
+record ShownConnector(String pipeline, ConnectorTask task) implements ConnectorComponent {
     // How long the end offsets are waited for. Kubernetes allows one second for a whole probe.
     private static final long HEALTH_TIMEOUT_MS = 100;
     private static final long METRICS_TIMEOUT_MS = 1_000;
@@ -41,6 +45,29 @@ record ShownConnector(String pipeline, ConnectorTask task) implements Component 
                 task.hasTriedToOpen() && !isFailed && status.state() != ConnectorState.STOPPED,
                 error == null ? List.of() : List.of(error),
                 numbers);
+    }
+
+    @Override
+    public ConnectorReport report() {
+        ConnectorStatus status = task.status();
+        ConnectorTask.Ends ends = task.ends();
+        return new ConnectorReport(
+                pipeline,
+                task.name,
+                ThisProcess.NAME,
+                status.isSource(),
+                ends.system(),
+                ends.topics(),
+                ends.group(),
+                Objects.requireNonNullElse(task.settings.deadLetterTopic(), ""),
+                status.state().toString(),
+                task.clock.millis(),
+                status.records(),
+                status.rejected(),
+                status.retries(),
+                ends.position(),
+                InputLags.inputs(lags(status, HEALTH_TIMEOUT_MS)),
+                Objects.requireNonNullElse(status.error(), ""));
     }
 
     @Override

@@ -45,6 +45,7 @@ final class SinkTask extends ConnectorTask {
     private final String group;
     private final List<String> topics;
     private final SinkConnector connector;
+    private final String system;
     private final LogClient logClient;
     private final DeadLetters deadLetters;
     private final InputLags lags = new InputLags();
@@ -73,6 +74,7 @@ final class SinkTask extends ConnectorTask {
         this.group = applicationId + "-" + name;
         this.topics = List.copyOf(topics);
         this.connector = connector;
+        this.system = connector.system();
         this.logClient = logClient;
         this.deadLetters = new DeadLetters(name, settings);
     }
@@ -80,6 +82,11 @@ final class SinkTask extends ConnectorTask {
     @Override
     boolean isSource() {
         return false;
+    }
+
+    @Override
+    Ends ends() {
+        return new Ends(system, topics, group, "");
     }
 
     /** Returns true if all records that the topics contain now have been written. Called by any thread. */

@@ -109,6 +109,17 @@ final class SourceOffsets {
         changed.put(partition, offset);
     }
 
+    /** Returns the offsets that have been set since the last {@link #write}. */
+    Map<String, String> advanced() {
+        Map<String, String> set = new LinkedHashMap<>();
+        changed.forEach((partition, offset) -> {
+            if (offset != null) {
+                set.put(partition, offset);
+            }
+        });
+        return set;
+    }
+
     boolean hasChanged() {
         return !changed.isEmpty();
     }

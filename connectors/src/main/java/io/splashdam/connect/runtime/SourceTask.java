@@ -15,8 +15,10 @@ import io.splashdam.streams.engine.task.PartitionHash;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,16 +31,19 @@ import org.slf4j.LoggerFactory;
 final class SourceTask extends ConnectorTask implements SourceOutput {
     private static final Logger log = LoggerFactory.getLogger(SourceTask.class);
     private static final int RECORD_OVERHEAD_BYTES = 32;
+    private static final int MAX_SHOWN_OFFSETS = 3;
 
     private final String applicationId;
     private final String topic;
     private final SourceConnector connector;
+    private final String system;
     private final LogClient logClient;
     private final SourceOffsets offsets;
     private final DeadLetters deadLetters;
     private final Row row = Row.reusable();
     private @Nullable OutputTransaction transaction;
     private @Nullable Source source;
+    private volatile String position = "";
     private String topicId = "";
     private long pendingBytes;
     private long pendingRecords;
@@ -58,6 +63,7 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         this.applicationId = applicationId;
         this.topic = topic;
         this.connector = connector;
+        this.system = connector.system();
         this.logClient = logClient;
         this.offsets = new SourceOffsets(applicationId, name);
         this.deadLetters = new DeadLetters(name, settings);
@@ -66,6 +72,11 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     @Override
     boolean isSource() {
         return true;
+    }
+
+    @Override
+    Ends ends() {
+        return new Ends(system, List.of(topic), "", position);
     }
 
     @Override
@@ -103,7 +114,20 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
                     topic);
         }
         topicId = logClient.topicId(topic);
-        source = connector.open(offsets.validFor(topic, topicId, committed));
+        Map<String, String> valid = offsets.validFor(topic, topicId, committed);
+        source = connector.open(valid);
+        show(valid);
+    }
+
+    private void show(Map<String, String> committed) {
+        String text = committed.entrySet().stream()
+                .map(offset -> connector.position(offset.getKey(), offset.getValue()))
+                .filter(each -> !each.isEmpty())
+                .limit(MAX_SHOWN_OFFSETS)
+                .collect(Collectors.joining("; "));
+        if (!text.isEmpty()) {
+            position = text;
+        }
     }
 
     @Override
@@ -137,8 +161,10 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
             throw new RetriableFailure("topic " + topic + " was deleted and created again", null);
         }
         OutputTransaction current = transaction();
+        Map<String, String> advanced = offsets.advanced();
         offsets.write(current, clock.millis());
         current.commit();
+        show(advanced);
         records.add(pendingRecords);
         rejected.add(pendingRejected);
         clearPending();

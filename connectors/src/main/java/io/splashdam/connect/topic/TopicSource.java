@@ -36,4 +36,15 @@ public record TopicSource(Supplier<LogClient> cluster, String topic) implements 
             throw TopicSourceReader.toRetriable(e);
         }
     }
+
+    @Override
+    public String system() {
+        return "another cluster";
+    }
+
+    /** Leaves out the offset that holds the id of the topic. */
+    @Override
+    public String position(String sourcePartition, String offset) {
+        return sourcePartition.equals(topic) ? "" : sourcePartition + ", offset " + offset;
+    }
 }

@@ -3,11 +3,12 @@ package io.splashdam.streams.http;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ApplicationPages;
 import io.splashdam.broker.console.Health;
+import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
 import io.splashdam.broker.observe.MetricPage;
-import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.app.AppQueries;
+import io.splashdam.streams.engine.app.InstanceReporter;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StuckFunctions;
 import io.splashdam.streams.errors.InvalidStateStoreException;
@@ -23,9 +24,11 @@ final class ShownApplication implements ApplicationPages {
 
     private final Lifecycle app;
     private final HttpUsers readers;
+    private final InstanceReporter reporter;
 
     ShownApplication(Lifecycle app) {
         this.app = app;
+        this.reporter = new InstanceReporter(app);
         this.readers =
                 AppQueries.readers(app.context().settings(), app.context().logClient());
     }
@@ -42,12 +45,12 @@ final class ShownApplication implements ApplicationPages {
     @Override
     public Health health() {
         boolean isReady = app.hasRun() && app.state().isRunningOrRebalancing();
-        return new Health(state(), app.failure() != null, isReady, problems(app), Map.of());
+        return new Health(reporter.state(), app.failure() != null, isReady, problems(app), Map.of());
     }
 
-    private String state() {
-        State state = app.state();
-        return state == State.RUNNING && app.started().activeServer() != null ? "STANDBY" : state.toString();
+    @Override
+    public InstanceReport report() {
+        return reporter.report();
     }
 
     /** Returns the failure that has stopped an application, or else its stuck functions. */
@@ -62,7 +65,7 @@ final class ShownApplication implements ApplicationPages {
 
     @Override
     public void writeTo(MetricPage page) {
-        new ApplicationMetrics(app, page).write(state());
+        new ApplicationMetrics(app, page).write(reporter.state());
     }
 
     @Override

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.StreamsBuilder;
@@ -16,6 +17,7 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.app.StuckFunctions;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -103,6 +105,39 @@ class MonitoringIT {
         one.close();
         assertThat(get("/ready", 200)).doesNotContain("\"one\"");
         assertThat(get("/metrics", 200)).doesNotContain("application=\"one\"");
+    }
+
+    @Test
+    void theReportHasTheTopologyWithItsCounters() throws Exception {
+        write("in", "a", "b", "a");
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in").groupBy((key, value) -> value, Grouped.as("words")).count(Materialized.as("counts"));
+        caughtUp("app", builder);
+
+        InstanceReport report = report();
+
+        assertThat(report.topology())
+                .flatMap(InstanceReport.Node::topics)
+                .containsExactly("in", "app-words-repartition", "app-words-repartition");
+        assertThat(report.topology()).allSatisfy(node -> {
+            assertThat(node.line()).startsWith("MonitoringIT.java:");
+            assertThat(report.operators().get(node.name()).records())
+                    .as(node.name())
+                    .isEqualTo(3);
+        });
+        assertThat(report.inputs()).containsExactly(new InstanceReport.Input("in", 0, 0, 0));
+        assertThat(report.tasks())
+                .flatMap(InstanceReport.Task::stores)
+                .map(InstanceReport.Store::entries)
+                .containsExactly(2L);
+        assertThat(report.settings()).containsEntry("exchange", "local");
+    }
+
+    private InstanceReport report() {
+        return ((ConsoleHost) Embedded.on(splashdam).host())
+                .site()
+                .instanceReports()
+                .get(0);
     }
 
     @Test
@@ -199,6 +234,9 @@ class MonitoringIT {
             assertThat(ofOperator("busy_seconds_total", "source")).isEqualTo(upstream);
             assertThat(lag("records")).isBetween(2.0, 3.0);
             assertThat(lag("seconds")).isPositive();
+            assertThat(report().operators().get(operator).stuck()).contains(record);
+            soon(() -> assertThat(report().operators().get(operator).frames().keySet())
+                    .anyMatch(frame -> frame.startsWith("MonitoringIT.block(MonitoringIT.java:")));
         }
 
         released.complete(null);

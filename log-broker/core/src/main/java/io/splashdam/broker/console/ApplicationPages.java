@@ -13,4 +13,7 @@ public interface ApplicationPages extends Component {
 
     /** Returns the page with this path below the application. The user has been admitted. May block. */
     Page page(List<String> path, Request request);
+
+    /** Returns the current report. May block briefly, but does not wait for a function of the user. */
+    InstanceReport report();
 }

@@ -24,7 +24,7 @@ public final class Site {
     private final @Nullable Supplier<Health> broker;
     private final boolean isConsole;
     private final Map<String, ApplicationPages> applications = new ConcurrentSkipListMap<>();
-    private final Map<String, Component> connectors = new ConcurrentSkipListMap<>();
+    private final Map<String, ConnectorComponent> connectors = new ConcurrentSkipListMap<>();
 
     private Site(
             HttpUsers monitors,
@@ -62,7 +62,7 @@ public final class Site {
     }
 
     /** Adds a connector like {@link #addApplication}. */
-    public Runnable addConnector(Component connector) {
+    public Runnable addConnector(ConnectorComponent connector) {
         return add(connectors, connector);
     }
 
@@ -107,12 +107,12 @@ public final class Site {
 
     /** Returns the reports of the applications in this process, and of those that report to its broker. May block briefly. */
     public List<InstanceReport> instanceReports() {
-        return List.of();
+        return applications.values().stream().map(ApplicationPages::report).toList();
     }
 
     /** Returns the reports of connectors, like {@link #instanceReports}. */
     public List<ConnectorReport> connectorReports() {
-        return List.of();
+        return connectors.values().stream().map(ConnectorComponent::report).toList();
     }
 
     /** Returns the metrics of the process and of all components, in the Prometheus text format. */

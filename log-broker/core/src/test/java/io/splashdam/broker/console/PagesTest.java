@@ -26,6 +26,11 @@ class PagesTest {
 
         @Override
         public void writeTo(MetricPage page) {}
+
+        @Override
+        public InstanceReport report() {
+            throw new UnsupportedOperationException();
+        }
     }
 
     @Test

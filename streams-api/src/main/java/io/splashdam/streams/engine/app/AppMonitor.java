@@ -17,18 +17,24 @@ final class AppMonitor {
 
     private final AppMeter meter;
     private final StuckFunctions stuck;
+    private final SlowFrames frames;
     private final Thread thread;
     private volatile boolean isClosing;
 
     AppMonitor(String applicationId, AppMeter meter, StuckFunctions stuck) {
         this.meter = meter;
         this.stuck = stuck;
+        this.frames = new SlowFrames(meter, System.nanoTime());
         this.thread = new Thread(this::run, applicationId + "-monitor");
         thread.setDaemon(true);
     }
 
     void start() {
         thread.start();
+    }
+
+    SlowFrames frames() {
+        return frames;
     }
 
     private void run() {
@@ -43,6 +49,7 @@ final class AppMonitor {
             // Work that ends an idle period has on average begun in the middle of the interval.
             if (meter.sample(isIdle ? (nowNs - sampledNs) / 2 : nowNs - sampledNs)) {
                 busyNs = nowNs;
+                frames.sample(nowNs);
             }
             sampledNs = nowNs;
             if (isIdle || nowNs - checkedNs >= IDLE_INTERVAL_NS) {

@@ -286,6 +286,11 @@ public final class AppThreads {
         return new ThreadReports(this);
     }
 
+    /** Returns the samples of slow operators. Thread-safe. */
+    SlowFrames frames() {
+        return monitor.frames();
+    }
+
     InstanceContext context() {
         return context;
     }

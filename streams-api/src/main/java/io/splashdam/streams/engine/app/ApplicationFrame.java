@@ -52,6 +52,13 @@ final class ApplicationFrame {
         return candidates.findFirst().map(ApplicationFrame::text).orElse("an unknown place");
     }
 
+    /** Returns {@link #of} in the form {@code CardClient.send(CardClient.java:58)}. */
+    static String withoutPackage(StackTraceElement[] stack) {
+        String frame = of(stack);
+        int method = frame.lastIndexOf('.', frame.indexOf('('));
+        return frame.substring(frame.lastIndexOf('.', method - 1) + 1);
+    }
+
     /** Returns the first two parts of the package, such as {@code org.example}. */
     private static List<String> origin(StackTraceElement frame) {
         List<String> parts = List.of(frame.getClassName().split("[.]", -1));

@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StuckFunctions {
     private static final Logger log = LoggerFactory.getLogger(StuckFunctions.class);
+    private static final long SUSPECTED_AFTER_S = 3;
     private static final long STUCK_AFTER_S = 10;
     private static final long MAX_PAUSE_S = 3600;
 
@@ -29,7 +30,7 @@ public final class StuckFunctions {
     private final AppMeter meter;
     private final UnaryOperator<String> labels;
     private final Map<Call, Observed> calls = new LinkedHashMap<>();
-    private volatile List<Stuck> current = List.of();
+    private volatile List<Stuck> suspected = List.of();
 
     /**
      * Describes a call that has not returned.
@@ -45,7 +46,9 @@ public final class StuckFunctions {
         long seconds;
         long nextReportS = STUCK_AFTER_S;
 
-        /** Null until the call has been reported. */
+        boolean isReported;
+
+        /** Null until the call is suspected. */
         @Nullable
         String place;
 
@@ -77,16 +80,18 @@ public final class StuckFunctions {
                 observed.update(nowNs);
                 if (observed.seconds >= observed.nextReportS) {
                     report(call, observed);
+                } else if (observed.place == null && observed.seconds >= SUSPECTED_AFTER_S) {
+                    observed.place = place(call, task.thread().getStackTrace());
                 }
                 if (observed.place != null) {
                     stuck.add(new Stuck(call.operator(), observed.seconds, text(call, observed)));
                 }
             }
         }
-        current = List.copyOf(stuck);
+        suspected = List.copyOf(stuck);
         ended.forEach((call, observed) -> {
             calls.remove(call);
-            if (observed.place != null) {
+            if (observed.isReported) {
                 observed.update(nowNs);
                 log.info(
                         "Application {}: operator {} has returned after {} s, in task {}",
@@ -101,13 +106,13 @@ public final class StuckFunctions {
     private void report(Call call, Observed observed) {
         TaskMeter task = call.task();
         StackTraceElement[] stack = task.thread().getStackTrace();
-        String record = Objects.requireNonNullElse(task.record(), "no input record (a punctuation, commit or start)");
-        if (!call.equals(task.call())) {
-            // The stack may belong to the next call.
+        String place = place(call, stack);
+        if (place == null) {
             return;
         }
-        boolean isFirst = observed.place == null;
-        observed.place = record + "; task " + task.id() + "; at " + ApplicationFrame.of(stack);
+        boolean isFirst = !observed.isReported;
+        observed.isReported = true;
+        observed.place = place;
         observed.nextReportS = observed.seconds + Math.min(observed.seconds, MAX_PAUSE_S);
         if (isFirst) {
             var trace = new Throwable("The stack of thread " + task.thread().getName());
@@ -118,6 +123,13 @@ public final class StuckFunctions {
         }
     }
 
+    /** Returns null if the call has returned, because the stack may then belong to the next one. */
+    private static @Nullable String place(Call call, StackTraceElement[] stack) {
+        TaskMeter task = call.task();
+        String record = Objects.requireNonNullElse(task.record(), "no input record (a punctuation, commit or start)");
+        return call.equals(task.call()) ? record + "; task " + task.id() + "; at " + ApplicationFrame.of(stack) : null;
+    }
+
     private String text(Call call, Observed observed) {
         return "operator " + labels.apply(call.operator()) + " has not returned for " + observed.seconds + " s: "
                 + observed.place;
@@ -125,6 +137,13 @@ public final class StuckFunctions {
 
     /** Returns the calls that were stuck at the last check. */
     public List<Stuck> current() {
-        return current;
+        return suspected.stream()
+                .filter(stuck -> stuck.seconds() >= STUCK_AFTER_S)
+                .toList();
+    }
+
+    /** Returns {@link #current} and the calls that have lasted for a few seconds, which only the console shows. */
+    List<Stuck> suspected() {
+        return suspected;
     }
 }

@@ -1,7 +1,10 @@
 package io.splashdam.streams.engine.metrics;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.console.InstanceReport;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,7 +40,7 @@ public final class InputLags {
     /** Sets the next offset of a partition, with the timestamp of a record near it or {@link #UNKNOWN_TIME}. */
     public void advance(TopicPartition partition, long nextOffset, long timestampMs) {
         inputs.compute(partition, (any, known) -> {
-            InputLag lag = known == null ? new InputLag() : known;
+            InputLag lag = known == null ? new InputLag(partition.topic().endsWith("-repartition")) : known;
             lag.advance(nextOffset, timestampMs);
             return lag;
         });
@@ -71,6 +74,14 @@ public final class InputLags {
             }
         });
         return lags;
+    }
+
+    /** Converts the result of {@link #measure} for a report. */
+    public static List<InstanceReport.Input> inputs(Map<TopicPartition, Lag> lags) {
+        List<InstanceReport.Input> inputs = new ArrayList<>();
+        lags.forEach((input, lag) ->
+                inputs.add(new InstanceReport.Input(input.topic(), input.partition(), lag.records(), lag.waitingMs())));
+        return inputs;
     }
 
     /** Begins a request unless one is pending. The timeout counts from its beginning. */

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class InputLagTest {
-    private final InputLag lag = new InputLag();
+    private final InputLag lag = new InputLag(false);
 
     @Test
     void aBacklogIsAsOldAsItsNextRecord() {
@@ -25,7 +25,19 @@ class InputLagTest {
         lag.measure(20, 9_000, 9_000);
         lag.measure(30, 9_100, 9_100);
         lag.advance(25, 2);
-        assertThat(lag.measure(40, 9_200, 9_200)).isEqualTo(new Lag(15, 200));
+        assertThat(lag.measure(40, 9_200, 9_200)).isEqualTo(new Lag(15, 140));
+    }
+
+    @Test
+    void aLongBacklogBehindARepartitioningIsMeasuredWithoutTimestamps() {
+        InputLag behind = new InputLag(true);
+        behind.advance(0, 1);
+        assertThat(behind.measure(1, 1_000, 1_000)).isEqualTo(new Lag(1, 0));
+        for (long second = 2; second < 1000; second++) {
+            behind.measure(second * second, second * 1000, second * 1000);
+        }
+        behind.advance(500 * 500, 2);
+        assertThat(behind.measure(1_000_000, 1_000_000, 1_000_000).waitingMs()).isBetween(499_000L, 501_000L);
     }
 
     @Test

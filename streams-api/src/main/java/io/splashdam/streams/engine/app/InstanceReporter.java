@@ -1,0 +1,153 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.broker.console.InstanceReport;
+import io.splashdam.broker.console.InstanceReport.Node;
+import io.splashdam.broker.console.InstanceReport.Operator;
+import io.splashdam.broker.console.InstanceReport.Store;
+import io.splashdam.broker.console.InstanceReport.Task;
+import io.splashdam.state.RawStore;
+import io.splashdam.streams.DroppedRecords;
+import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.engine.metrics.AppMeter;
+import io.splashdam.streams.engine.metrics.AppMeter.Totals;
+import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.metrics.TaskMeter;
+import io.splashdam.streams.engine.metrics.ThisProcess;
+import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.errors.DeadLetter;
+import io.splashdam.streams.processor.TaskId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the reports of a started instance. Thread-safe. It takes no lock that a function of the application may hold. */
+public final class InstanceReporter {
+    private static final long END_OFFSETS_TIMEOUT_MS = 100;
+
+    private final Lifecycle app;
+    private final InstanceContext context;
+    private final AppMeter meter;
+    private final String instance = Long.toHexString(ThreadLocalRandom.current().nextLong());
+    private volatile @Nullable ReportedNodes reported;
+
+    public InstanceReporter(Lifecycle app) {
+        this.app = app;
+        this.context = app.context();
+        this.meter = context.metrics().meter();
+    }
+
+    /** Returns the state of the instance, which is {@code STANDBY} while another one runs all tasks. */
+    public String state() {
+        State state = app.state();
+        return state == State.RUNNING && app.started().activeServer() != null ? "STANDBY" : state.toString();
+    }
+
+    /** Returns the current report. Waits briefly for the ends of the inputs. */
+    public InstanceReport report() {
+        var lags = meter.lags().measure(context.logClient()::logEndOffsets, END_OFFSETS_TIMEOUT_MS);
+        List<Node> nodes = nodes();
+        List<TaskMeter> tasks = meter.tasks();
+        Throwable failure = app.failure();
+        // Workers and the global thread are not stream threads, but run operators too.
+        int busyThreads = (int) tasks.stream().map(TaskMeter::thread).distinct().count();
+        return new InstanceReport(
+                context.applicationId(),
+                instance,
+                ThisProcess.NAME,
+                "Splashdam",
+                state(),
+                System.currentTimeMillis(),
+                Math.max(app.aliveThreads(), busyThreads),
+                settings(),
+                failure == null ? "" : Objects.requireNonNullElse(failure.getMessage(), failure.toString()),
+                nodes,
+                operators(nodes),
+                InputLags.inputs(lags),
+                tasks.stream().map(InstanceReporter::task).toList());
+    }
+
+    /** The topology changes when a pattern matches other topics. */
+    private List<Node> nodes() {
+        ProcessorTopology topology = app.started().topology();
+        ReportedNodes known = reported;
+        if (known == null || !known.topology().equals(topology)) {
+            known = ReportedNodes.of(topology, context.applicationId());
+            reported = known;
+        }
+        return known.nodes();
+    }
+
+    private Map<String, String> settings() {
+        AppSettings settings = context.settings();
+        Map<String, String> shown = new TreeMap<>();
+        shown.put("processing.guarantee", settings.text("processing.guarantee"));
+        shown.put("exchange", context.exchange().name().toLowerCase(Locale.ROOT));
+        shown.put("commit.interval.ms", Long.toString(settings.number("commit.interval.ms")));
+        String deadLetterTopic = settings.handlers().deadLetterTopic();
+        if (deadLetterTopic != null) {
+            shown.put(DeadLetter.TOPIC_SETTING, deadLetterTopic);
+        }
+        return shown;
+    }
+
+    private Map<String, Operator> operators(List<Node> nodes) {
+        Map<String, Totals> totals = meter.totals();
+        Map<String, Map<String, Long>> dropped = dropped();
+        Map<String, Map<String, Integer>> frames = app.started().frames().recent(System.nanoTime());
+        Map<String, String> stuck = new HashMap<>();
+        app.stuckFunctions().suspected().forEach(call -> stuck.putIfAbsent(call.operator(), call.text()));
+        Map<String, Operator> operators = new HashMap<>();
+        for (Node node : nodes) {
+            String name = node.name();
+            Totals sums = totals.getOrDefault(name, Totals.NONE);
+            operators.put(
+                    name,
+                    new Operator(
+                            sums.records(),
+                            TimeUnit.NANOSECONDS.toMillis(sums.busyNs()),
+                            sums.errors(),
+                            dropped.getOrDefault(name, Map.of()),
+                            frames.getOrDefault(name, Map.of()),
+                            stuck.getOrDefault(name, "")));
+        }
+        return operators;
+    }
+
+    private Map<String, Map<String, Long>> dropped() {
+        Map<String, Map<String, Long>> dropped = new HashMap<>();
+        for (DroppedRecords each : context.metrics().drops().all()) {
+            dropped.computeIfAbsent(each.operator(), any -> new TreeMap<>())
+                    .put(each.cause().id(), each.count());
+        }
+        return dropped;
+    }
+
+    private static Task task(TaskMeter task) {
+        return new Task(
+                task.id(),
+                TaskId.parse(task.id()).subtopology(),
+                Math.max(InstanceReport.UNKNOWN, task.streamTimeMs()),
+                task.stores().stream().map(InstanceReporter::store).toList());
+    }
+
+    /** A store that the application implements could block, and need not be thread-safe. */
+    private static Store store(RawStore store) {
+        if (store.external() != null) {
+            return new Store(store.name(), InstanceReport.UNKNOWN, InstanceReport.UNKNOWN);
+        }
+        long rocksBytes =
+                store.property("rocksdb.total-sst-files-size") + store.property("rocksdb.cur-size-all-mem-tables");
+        // Only a store in memory has no memtable, and its size is not measured.
+        return new Store(
+                store.name(),
+                store.roughCount(),
+                rocksBytes == 0 ? InstanceReport.UNKNOWN : Math.max(rocksBytes, store.cacheBytes()));
+    }
+}

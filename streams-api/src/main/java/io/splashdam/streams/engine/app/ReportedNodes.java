@@ -1,0 +1,47 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.broker.console.InstanceReport.Kind;
+import io.splashdam.broker.console.InstanceReport.Node;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.topology.CallSite;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Holds the nodes of a topology in the form of reports. */
+record ReportedNodes(ProcessorTopology topology, List<Node> nodes) {
+    static ReportedNodes of(ProcessorTopology topology, String applicationId) {
+        return new ReportedNodes(
+                topology,
+                Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
+                        .flatMap(part -> part.nodes().stream().map(node -> node(topology, applicationId, part, node)))
+                        .toList());
+    }
+
+    private static Node node(ProcessorTopology topology, String applicationId, SubTopology part, TopologyNode node) {
+        CallSite call = topology.nodeCallSite(node.name()).orElse(new CallSite("", ""));
+        return new Node(
+                node.name(),
+                node instanceof SourceNode ? Kind.SOURCE : node instanceof SinkNode ? Kind.SINK : Kind.PROCESSOR,
+                part.id(),
+                node.parents(),
+                topics(node).stream()
+                        .map(topic -> topology.isRepartition(topic) ? Exchange.physical(applicationId, topic) : topic)
+                        .toList(),
+                node instanceof ProcessorNode processor ? processor.stores() : List.of(),
+                call.method(),
+                call.place());
+    }
+
+    private static List<String> topics(TopologyNode node) {
+        if (node instanceof SourceNode source) {
+            return source.topicsOrPattern();
+        }
+        return node instanceof SinkNode sink && sink.topicExtractor() == null ? List.of(sink.topic()) : List.of();
+    }
+}
