@@ -8,10 +8,13 @@ services:
       dockerfile: container/Containerfile
     ports:
       - "127.0.0.1:9092:9092"
+      - "127.0.0.1:9644:9644"
     environment:
       KAFKA_LISTENERS: PLAINTEXT://:19092,PLAINTEXT_HOST://:9092
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://splashdam:19092,PLAINTEXT_HOST://localhost:9092
       KAFKA_LOG_RETENTION_HOURS: 168
+      # The web console, at http://localhost:9644. Without logins, it is read-only from outside the container.
+      SPLASHDAM_CONSOLE_LISTENER: ":9644"
       # The heap. The memory limit below leaves as much again for network buffers and the JVM itself.
       KAFKA_HEAP_OPTS: -Xmx256m
     volumes:

@@ -36,8 +36,10 @@ final class TrainingRun {
         var lines = new Scanner(new PipedInputStream(out), StandardCharsets.UTF_8);
         var terminal = new Terminal(
                 InputStream.nullInputStream(), new PrintStream(out, true, StandardCharsets.UTF_8), DISCARD);
-        var broker =
-                new Thread(() -> Main.run(terminal, "broker", "--data", args[0], "--listen", "127.0.0.1:0"), "broker");
+        var broker = new Thread(
+                () -> Main.run(
+                        terminal, "broker", "--data", args[0], "--listen", "127.0.0.1:0", "--console", "127.0.0.1:0"),
+                "broker");
         broker.start();
         String ready = lines.nextLine();
         String bootstrap = ready.replaceAll("ready kafka=(\\S+).*", "$1");

@@ -1,6 +1,8 @@
 package io.splashdam.app.run;
 
 import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.ConfigException;
+import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.streams.StreamsConfig;
@@ -26,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * @param bootstrap address of a cluster, or null
  * @param listen port on which the embedded broker accepts Kafka clients; null for none
  * @param http address of the HTTP server; null for none
+ * @param console the value of {@code console.listener}, also without an embedded broker
  * @param app the class of the only application, or null if there is none or they have names
  * @param apps the keys behind {@code app.NAME.} by name, including {@code class}
  * @param shared the settings of all applications, including the pipeline's {@code application.id}
@@ -39,6 +42,7 @@ record PipelineSettings(
         @Nullable String bootstrap,
         @Nullable Integer listen,
         @Nullable String http,
+        String console,
         @Nullable String app,
         Map<String, Map<String, String>> apps,
         Map<String, String> shared,
@@ -52,7 +56,8 @@ record PipelineSettings(
             Pattern.compile("(security|sasl|ssl|((main|restore|global)\\.)?consumer|producer|admin)\\..*"
                     + "|cluster\\.timeout\\.ms|replication\\.factor");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
-    private static final Set<String> OPTIONS = Set.of("app", "classpath", "embedded", "bootstrap", "listen", "http");
+    private static final Set<String> OPTIONS =
+            Set.of("app", "classpath", "embedded", "bootstrap", "listen", "http", "console");
 
     /**
      * Sorts and validates the keys.
@@ -76,6 +81,7 @@ record PipelineSettings(
         }
         Map<String, String> topics = take(left, TopicKeys::isDeclaration);
         Map<String, String> broker = broker(take(left, key -> key.startsWith("broker.")));
+        String console = console(left.remove("console"), embedded == null ? Map.of() : broker, http);
         // A single application may have settings of its own that begin with "app.".
         Map<String, Map<String, String>> apps =
                 app == null ? apps(take(left, key -> key.startsWith("app."))) : Map.of();
@@ -101,6 +107,7 @@ record PipelineSettings(
                 bootstrap,
                 listen == null ? null : port(listen),
                 http,
+                console,
                 app,
                 apps,
                 left,
@@ -167,6 +174,20 @@ record PipelineSettings(
                 && !ProducerConfig.configNames().contains(key)
                 && !ConsumerConfig.configNames().contains(key)) {
             throw usage(prefix + key + " is a setting of brokers; write broker." + key + " for the one of --embedded");
+        }
+    }
+
+    private static String console(@Nullable String given, Map<String, String> broker, @Nullable String http) {
+        if (given == null) {
+            // The console opens first, and must not take the port of --http.
+            boolean isPortNeeded = (":" + http).endsWith(":" + ConsoleConfig.DEFAULT_PORT);
+            return broker.getOrDefault("console.listener", isPortNeeded ? "off" : "auto");
+        }
+        try {
+            var unused = ConsoleConfig.OF_APPLICATIONS.withListener(given);
+            return given;
+        } catch (ConfigException e) {
+            throw usage("--console " + given + ": expected auto, off or HOST:PORT");
         }
     }
 

@@ -48,10 +48,11 @@ public final class RunCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "A properties file with settings. The keys app, classpath, embedded, bootstrap, listen and"
-                    + " http have the same meaning as the options. app.NAME.class defines one of several applications,"
-                    + " topic.NAME.partitions a topic, and source.NAME.type=file|directory|jdbc|topic and"
-                    + " sink.NAME.type=file|jdbc|http connectors. docs/pipelines.md describes all keys.")
+            description =
+                    "A properties file with settings. The keys app, classpath, embedded, bootstrap, listen, http and"
+                            + " console have the same meaning as the options. app.NAME.class defines one of several applications,"
+                            + " topic.NAME.partitions a topic, and source.NAME.type=file|directory|jdbc|topic and"
+                            + " sink.NAME.type=file|jdbc|http connectors. docs/pipelines.md describes all keys.")
     @Nullable
     Path file;
 
@@ -105,6 +106,13 @@ public final class RunCommand implements Callable<Integer> {
                     "Serve /health, /ready, /metrics, /topology and the stores: curl 127.0.0.1:PORT/stores/counts/river")
     @Nullable
     String http;
+
+    @Option(
+            names = "--console",
+            paramLabel = "HOST:PORT|off",
+            description = "Address of the web console (default: 127.0.0.1:9644, or a free port if that is in use).")
+    @Nullable
+    String console;
 
     @Option(
             names = "--exit-at-end",
@@ -190,6 +198,7 @@ public final class RunCommand implements Callable<Integer> {
         options.computeIfAbsent("bootstrap", key -> bootstrap);
         options.computeIfAbsent("listen", key -> listen);
         options.computeIfAbsent("http", key -> http);
+        options.computeIfAbsent("console", key -> console);
         if (!classpath.isEmpty()) {
             options.put("classpath", String.join(File.pathSeparator, classpath));
         }

@@ -2,9 +2,9 @@ package io.splashdam.app.run;
 
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.connect.pipeline.Pipeline;
-import io.splashdam.connect.pipeline.PipelineApplication;
 import io.splashdam.connect.pipeline.PipelineEnd;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.connect.runtime.ConnectorStatus;
@@ -12,20 +12,19 @@ import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.errors.TopologyException;
-import io.splashdam.streams.http.StateServer;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -37,7 +36,6 @@ import org.slf4j.LoggerFactory;
 /** Runs a pipeline until it ends, fails, or gets SIGTERM. Owned by the main thread, except for {@link #stop}. */
 final class Runner {
     private static final Logger log = LoggerFactory.getLogger(Runner.class);
-    private static final String LOGIN_REQUIRED = "state.server.login.required";
     private static final long START_CHECK_MS = 10;
     private static final long END_CHECK_MS = 20;
     private static final long CHECK_MS = 200;
@@ -93,6 +91,8 @@ final class Runner {
             throw new CommandFailure(ExitCode.USAGE, "the embedded broker: " + e.getMessage(), "");
         } catch (StartFailure | LogAccessFailure | TopologyException | LocalException e) {
             throw new CommandFailure(codeOf(e), String.valueOf(e.getMessage()), "");
+        } catch (UncheckedIOException e) {
+            throw new CommandFailure(ExitCode.CONFLICT, String.valueOf(e.getMessage()), "");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.FAILED, "interrupted", "");
@@ -121,7 +121,7 @@ final class Runner {
         if (definition.parts().applications().isEmpty()) {
             definition.settings().shared().keySet().stream()
                     .filter(key -> !key.equals("application.id") && !key.equals("state.dir"))
-                    .filter(key -> !key.equals(LOGIN_REQUIRED))
+                    .filter(key -> !key.equals(HttpServers.LOGIN_REQUIRED))
                     .filter(key -> !definition.clientSettings().containsKey(key))
                     .forEach(key -> log.warn(
                             "{} has no effect without an application; the settings of a connector begin with"
@@ -135,14 +135,15 @@ final class Runner {
             splashdam.broker().config().warnings().forEach(log::warn);
             Integer port = definition.settings().listen();
             String where = port == null ? "data=" + data : "kafka=" + splashdam.listen(port) + " data=" + data;
-            run(parts, Embedded.on(splashdam), where);
-        } catch (UncheckedIOException e) {
-            throw new CommandFailure(ExitCode.CONFLICT, String.valueOf(e.getMessage()), "");
+            ConsoleFactory.Server console = splashdam.broker().console();
+            run(parts, Embedded.on(splashdam), console == null ? where : where + " console=" + console.url());
         }
     }
 
     private Splashdam open(Path data) {
-        Map<String, String> settings = definition.brokerSettings();
+        Map<String, String> settings = new TreeMap<>(definition.brokerSettings());
+        settings.put(
+                "console.listener", planReport == null ? definition.settings().console() : "off");
         // A plan creates no directory.
         if (planReport != null && !Files.exists(data)) {
             return Splashdam.inMemory();
@@ -167,13 +168,13 @@ final class Runner {
             return;
         }
         pipeline.connectors().onFailure(this::onFailure);
-        String http = definition.settings().http();
         try (pipeline;
-                @Nullable StateServer server = http == null ? null : serve(pipeline, logClient, http)) {
+                var servers = new HttpServers()) {
+            servers.open(definition, pipeline, logClient);
             start(pipeline, parts);
             if (await(pipeline, pipeline::isOpen)) {
-                print("running application.id=" + parts.id() + " " + where + (server == null ? "" : " http=" + server)
-                        + " ms=" + (System.nanoTime() - beginNs) / 1_000_000);
+                print("running application.id=" + parts.id() + " " + where + servers.addresses() + " ms="
+                        + (System.nanoTime() - beginNs) / 1_000_000);
                 if (await(pipeline, pipeline.loadTables(isEnding)::advance)) {
                     pipeline.release();
                     follow(pipeline, progress);
@@ -183,31 +184,6 @@ final class Runner {
         throwFailure(pipeline);
         printDropped(pipeline.apps());
         print(progress.summary(pipeline.status(), System.nanoTime()));
-    }
-
-    /** The logins of the server are checked with the settings of the first application. */
-    private StateServer serve(Pipeline pipeline, LogClient logClient, String address) {
-        List<PipelineApplication> applications = definition.parts().applications();
-        StreamsConfig config = applications.isEmpty()
-                ? StreamsConfig.of(definition.parts().id())
-                        .with(LOGIN_REQUIRED, definition.settings().shared().getOrDefault(LOGIN_REQUIRED, "true"))
-                : applications.get(0).config();
-        LogClient connection =
-                logClient.withSettings(applications.isEmpty() ? definition.clientSettings() : config.originals());
-        StateServer server = StateServer.start(
-                applications.size() > 1
-                        ? config.with("application.id", definition.parts().id())
-                        : config,
-                connection,
-                address);
-        try {
-            pipeline.apps().forEach(server::add);
-        } catch (RuntimeException e) {
-            server.close();
-            throw e;
-        }
-        pipeline.connectors().showOn(server.site());
-        return server;
     }
 
     private static void start(Pipeline pipeline, PipelineParts parts) {

@@ -46,7 +46,7 @@ import picocli.CommandLine.Mixin;
         footer = {
             "  splashdam broker",
             "  splashdam broker --data /var/lib/splashdam --listen 127.0.0.1:9092",
-            "  splashdam broker --console 127.0.0.1:9644     (then: curl http://127.0.0.1:9644/metrics)",
+            "  splashdam broker --console 127.0.0.1:8080     (then open http://127.0.0.1:8080)",
             "  splashdam broker --config broker.properties --set log.retention.hours=24",
             "  splashdam broker --listen 0.0.0.0:9092 --set advertised.listeners=PLAINTEXT://db1.example:9092",
             "  splashdam broker --set listeners=PLAINTEXT://:9092,PLAINTEXT_HOST://:29092 \\",
@@ -63,7 +63,7 @@ import picocli.CommandLine.Mixin;
             "SPLASHDAM_LOG_RETENTION_MS, these over the variables of Kafka's container images"
                     + " (KAFKA_ADVERTISED_LISTENERS,",
             "KAFKA_CFG_…), and these over the file of --config.",
-            "When the broker is ready, it prints: ready kafka=127.0.0.1:9092 [console=http://…] data=DIR ms=412",
+            "When the broker is ready, it prints: ready kafka=127.0.0.1:9092 console=http://127.0.0.1:9644 data=DIR ms=412",
             "Several listeners are separated by commas, in the order of the configuration.",
             "A new cluster starts when all nodes of --quorum run. Afterwards, a majority of them is enough.",
             "With --quorum and --set process.roles=controller, a node runs a controller without a broker."
@@ -175,6 +175,7 @@ public final class BrokerCommand implements Callable<Integer> {
                             + Objects.requireNonNull(controllerListener(config))
                                     .advertised()
                                     .address(),
+                    node.console().server(),
                     data);
             awaitStop(stopped, node.failure());
         } catch (IOException e) {
@@ -280,16 +281,17 @@ public final class BrokerCommand implements Callable<Integer> {
     }
 
     private void printReady(List<Listener> listeners, ConsoleFactory.@Nullable Server atConsole, Path data) {
-        String pages = atConsole == null ? "" : " console=http://" + address(atConsole.host(), atConsole.port());
+
         String kafka = listeners.stream()
                 .map(listener -> address(listener.host(), listener.port()))
                 .collect(Collectors.joining(","));
-        printReady("kafka=" + kafka + pages, data);
+        printReady("kafka=" + kafka, atConsole, data);
     }
 
-    private void printReady(String addresses, Path data) {
+    private void printReady(String addresses, ConsoleFactory.@Nullable Server atConsole, Path data) {
+        String console = atConsole == null ? "" : " console=" + atConsole.url();
         long ms = msSinceStart(System.currentTimeMillis());
-        terminal.out().println("ready " + addresses + " data=" + data + " ms=" + ms);
+        terminal.out().println("ready " + addresses + console + " data=" + data + " ms=" + ms);
         terminal.out().flush();
     }
 

@@ -43,8 +43,9 @@ final class BrokerOptions {
 
     @Option(
             names = "--console",
-            paramLabel = "HOST:PORT",
-            description = "Address of the HTTP server for /health, /ready and /metrics (default: none).")
+            paramLabel = "HOST:PORT|off",
+            description = "Address of the web console, and of /health, /ready and /metrics"
+                    + " (default: 127.0.0.1:9644, or a free port if that is in use).")
     private @Nullable String console;
 
     @Option(
@@ -101,7 +102,7 @@ final class BrokerOptions {
 
     /** Returns the settings from all sources. If several are invalid, each is printed on a line of its own. */
     BrokerConfig config(Terminal terminal) {
-        var sources = new BrokerConfigSources();
+        var sources = new BrokerConfigSources().byDefault("console.listener", "auto");
         try {
             if (configFile != null) {
                 sources.file(configFile);

@@ -193,6 +193,7 @@ class PipelineFileIT {
     @CsvSource(
             delimiter = '|',
             value = {
+                "console=9644 | --console 9644: expected auto, off or HOST:PORT",
                 "console.listener=:0 | console.listener is a setting of brokers; write broker.console.listener",
                 "app.a.num.partitions=2 | app.a.num.partitions is a setting of brokers",
                 "broker.num.partitons=2 | did you mean num.partitions?",

@@ -68,6 +68,7 @@ class RunIT {
             Process remote = start(classes, "--bootstrap", bootstrap, "--set", "state.dir=" + temp.resolve("remote"));
             try {
                 awaitCounts(bootstrap, Map.of("a", 2L, "b", 1L));
+                assertThat(get(console(readyLine(remote)) + "/applications")).contains("Visits");
                 stop(remote);
             } finally {
                 remote.destroyForcibly().waitFor();
@@ -83,6 +84,7 @@ class RunIT {
             assertThat(get(http + "/ready")).contains("\"ready\":true", "\"name\":\"Visits\"");
             assertThat(get(http + "/metrics")).contains("splashdam_operator_records_total", "splashdam_healthy 1");
             assertThat(get(http + "/stores/counts/a")).contains("\"value\":3");
+            assertThat(get(console(ready) + "/applications")).contains("Visits");
             stop(own);
         } finally {
             own.destroyForcibly().waitFor();
@@ -98,6 +100,10 @@ class RunIT {
         assertThat(run.waitFor()).isEqualTo(2);
         assertThat(read(temp.resolve("run.err"))).contains("did you mean processing.guarantee?");
         assertThat(data).doesNotExist();
+    }
+
+    private static String console(String line) {
+        return line.replaceAll(".* console=(\\S+) .*", "$1");
     }
 
     private static String get(String url) throws Exception {

@@ -20,6 +20,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -46,12 +47,14 @@ class BrokerCommandIT {
         String ready = lines.nextLine();
         Signal.raise(new Signal("TERM"));
 
-        assertThat(ready).matches("ready kafka=127\\.0\\.0\\.1:\\d+ data=" + directory.resolve("new") + " ms=\\d+");
+        assertThat(ready)
+                .matches("ready kafka=127\\.0\\.0\\.1:\\d+ console=http://127\\.0\\.0\\.1:\\d+ data="
+                        + directory.resolve("new") + " ms=\\d+");
         assertThat(exitCode.get(30, TimeUnit.SECONDS)).isZero();
     }
 
     @Test
-    void readyLineHasAllListeners() throws Exception {
+    void readyLineHasAllListenersAndNoConsoleIfItIsOff() throws Exception {
         var out = new PipedOutputStream();
         var lines = new Scanner(new PipedInputStream(out), StandardCharsets.UTF_8);
         var terminal = new Terminal(InputStream.nullInputStream(), printing(out), printing(err));
@@ -63,7 +66,9 @@ class BrokerCommandIT {
                 "--listen",
                 "127.0.0.1:0",
                 "--listen",
-                "localhost:0"));
+                "localhost:0",
+                "--console",
+                "off"));
 
         String ready = lines.nextLine();
         Signal.raise(new Signal("TERM"));
@@ -73,19 +78,20 @@ class BrokerCommandIT {
     }
 
     @Test
-    void readyLineHasTheConsole() throws Exception {
+    void consoleTakesAFreePortIfItsOwnIsInUse() throws Exception {
+        // Either this broker or another process has the port 9644.
+        try (Splashdam first = Splashdam.inMemory(Map.of("console.listener", "auto"))) {
+            assertThat(startAndAskTheConsole())
+                    .isNotEqualTo(first.broker().console().url());
+        }
+    }
+
+    private String startAndAskTheConsole() throws Exception {
         var out = new PipedOutputStream();
         var lines = new Scanner(new PipedInputStream(out), StandardCharsets.UTF_8);
         var terminal = new Terminal(InputStream.nullInputStream(), printing(out), printing(err));
-        var exitCode = CompletableFuture.supplyAsync(() -> Main.run(
-                terminal,
-                "broker",
-                "--data",
-                directory.toString(),
-                "--listen",
-                "127.0.0.1:0",
-                "--console",
-                "127.0.0.1:0"));
+        var exitCode = CompletableFuture.supplyAsync(
+                () -> Main.run(terminal, "broker", "--data", directory.toString(), "--listen", "127.0.0.1:0"));
 
         String ready = lines.nextLine();
         String console = ready.replaceAll(".* console=(http://\\S+) .*", "$1");
@@ -95,6 +101,7 @@ class BrokerCommandIT {
 
         assertThat(answer.statusCode()).as(ready).isEqualTo(200);
         assertThat(exitCode.get(30, TimeUnit.SECONDS)).isZero();
+        return console;
     }
 
     @Test

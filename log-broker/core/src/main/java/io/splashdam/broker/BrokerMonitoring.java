@@ -5,8 +5,8 @@ import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.console.ConsolePort;
 import io.splashdam.broker.console.Site;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
@@ -26,7 +26,6 @@ import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.Ring;
 import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.Deque;
 import java.util.function.Supplier;
@@ -104,12 +103,7 @@ final class BrokerMonitoring {
 
     /** Opens the console. Returns null if none is configured. */
     static ConsoleFactory.@Nullable Server serve(Site site, BrokerConfig config) throws IOException {
-        Endpoint at = config.console().listen();
-        if (at == null) {
-            return null;
-        }
-        var address = new InetSocketAddress(at.host().isEmpty() ? "0.0.0.0" : at.host(), at.port());
-        return site.serve(address, config.console(), null);
+        return config.console().listen() == null ? null : ConsolePort.open(site, config.console(), null);
     }
 
     void onDirectoryOpened(LogDirectory directory) {

@@ -82,6 +82,9 @@ public interface ControlPlaneFactory {
         /** Completes with the reason if the node can no longer take part in the cluster. It must be closed then. */
         CompletableFuture<String> failure();
 
+        /** Returns what serves the probes and metrics of the node. */
+        NodeConsole console();
+
         @Override
         void close();
     }

@@ -38,6 +38,11 @@ public final class NodeConsole implements AutoCloseable {
         server = BrokerMonitoring.serve(site, config);
     }
 
+    /** Returns the open port, or null if the console is off. */
+    public ConsoleFactory.@Nullable Server server() {
+        return server;
+    }
+
     /** Notes that a controller without a broker has started. */
     public void markReady() {
         status.setPhase(BrokerStatus.Phase.READY);

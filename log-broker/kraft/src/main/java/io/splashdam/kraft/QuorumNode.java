@@ -157,7 +157,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         if (conversion.isRequested()) {
             requireFreePorts();
             Endpoint consoleAt = config.console().listen();
-            if (consoleAt != null) {
+            if (consoleAt != null && !config.console().isAuto()) {
                 Ports.requireFree(consoleAt);
             }
             conversion.run(clock);
@@ -278,7 +278,8 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         return supervisor;
     }
 
-    NodeConsole console() {
+    @Override
+    public NodeConsole console() {
         return console;
     }
 

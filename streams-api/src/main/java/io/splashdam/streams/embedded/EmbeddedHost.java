@@ -35,7 +35,9 @@ record EmbeddedHost(Splashdam splashdam) implements HostBroker, ConsoleHost {
     @Override
     public @Nullable InetSocketAddress consoleAddress() {
         ConsoleFactory.Server console = splashdam.broker().console();
-        return console == null ? null : new InetSocketAddress(console.host(), console.port());
+        return console == null || splashdam.broker().config().console().isAuto()
+                ? null
+                : new InetSocketAddress(console.host(), console.port());
     }
 
     @Override

@@ -11,7 +11,10 @@ public interface ConsoleHost extends ApplicationHost {
     /** Returns what the console shows. */
     Site site();
 
-    /** Returns the address on which the console listens, or null if {@code console.listener} is not set. */
+    /**
+     * Returns the address on which the console listens, or null if the user has chosen none. The loopback address of
+     * {@code console.listener=auto} would lead other machines to themselves.
+     */
     @Nullable
     InetSocketAddress consoleAddress();
 

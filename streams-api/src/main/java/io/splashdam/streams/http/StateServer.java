@@ -97,10 +97,8 @@ public final class StateServer implements AutoCloseable {
 
     private static StateServer start(AppSettings settings, LogClient log, String address, @Nullable SSLContext tls) {
         InetSocketAddress at = parse(address);
-        boolean isLoopback = !at.isUnresolved() && at.getAddress().isLoopbackAddress();
         HttpUsers users = AppQueries.readers(settings, log);
-        Supplier<SSLEngine> engines =
-                tls != null ? engines(tls) : users.isSecured() && !isLoopback ? defaultTls(users, address) : null;
+        Supplier<SSLEngine> engines = tls != null ? engines(tls) : requiredTls(users, at);
         Site site = log.host() instanceof ConsoleHost host
                 ? host.site().withoutComponents()
                 : Site.withoutBroker(users, "READ on the group " + settings.applicationId());
@@ -127,13 +125,17 @@ public final class StateServer implements AutoCloseable {
         return site;
     }
 
-    private static Supplier<SSLEngine> defaultTls(HttpUsers users, String address) {
+    /** Returns null if no passwords cross the network. */
+    static @Nullable Supplier<SSLEngine> requiredTls(HttpUsers users, InetSocketAddress at) {
+        if (!users.isSecured() || (!at.isUnresolved() && at.getAddress().isLoopbackAddress())) {
+            return null;
+        }
         if (users.newServerEngine() != null) {
             // Each engine has the broker's current certificate.
             return () -> Objects.requireNonNull(users.newServerEngine());
         }
         if (System.getProperty(KEY_STORE) == null) {
-            throw new StartFailure("Cannot accept passwords at " + address
+            throw new StartFailure("Cannot accept passwords at " + at.getHostString() + ":" + at.getPort()
                     + " without a certificate; listen on 127.0.0.1, or set -D" + KEY_STORE);
         }
         try {

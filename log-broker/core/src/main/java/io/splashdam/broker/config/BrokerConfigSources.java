@@ -179,6 +179,12 @@ public final class BrokerConfigSources {
         return this;
     }
 
+    /** Replaces the default of a setting. The file, the environment and the options take precedence. */
+    public BrokerConfigSources byDefault(String key, String value) {
+        file.putIfAbsent(key, new SourcedValue(value, "the default"));
+        return this;
+    }
+
     /** Adds the settings of a secured data directory, with the lowest precedence. */
     public BrokerConfigSources securityOf(Path data) {
         dataDirectory = values -> data;

@@ -164,8 +164,9 @@ final class BrokerSettings {
     static final Setting CONSOLE_LISTENER = add(text(
             "console.listener",
             null,
-            "The address of the HTTP console with /health, /ready and /metrics, as HOST:PORT. There is no"
-                    + " console if it is not set."));
+            "The address of the web console, which also serves /health, /ready and /metrics: HOST:PORT, off,"
+                    + " or auto for 127.0.0.1:9644 or else a free port. The default is auto for the commands"
+                    + " broker and run, and otherwise off."));
     static final Setting CONSOLE_MAX_CONNECTIONS = add(Setting.int32(
             "console.max.connections",
             NONE,

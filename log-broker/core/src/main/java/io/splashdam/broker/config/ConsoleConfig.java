@@ -6,29 +6,43 @@ import org.jspecify.annotations.Nullable;
  * Holds the configuration of the HTTP console, which serves health checks and metrics.
  *
  * @param listen {@code console.listener}; null if there is no console
+ * @param isAuto true if the user has not chosen the address, so that a free port may replace the one of {@code listen}
  * @param maxConnections {@code console.max.connections}
  * @param requestTimeoutMs {@code console.request.timeout.ms}
  * @param maxSeries {@code metrics.max.series}
  */
-public record ConsoleConfig(@Nullable Endpoint listen, int maxConnections, long requestTimeoutMs, int maxSeries) {
+public record ConsoleConfig(
+        @Nullable Endpoint listen, boolean isAuto, int maxConnections, long requestTimeoutMs, int maxSeries) {
+    /** The port that {@code console.listener=auto} tries first. */
+    public static final int DEFAULT_PORT = 9644;
+
     /** The limits of a server that an application has opened for itself. */
-    public static final ConsoleConfig OF_APPLICATIONS = new ConsoleConfig(null, 256, 30_000, 20_000);
+    public static final ConsoleConfig OF_APPLICATIONS = new ConsoleConfig(null, false, 256, 30_000, 20_000);
 
     static ConsoleConfig of(Settings settings) {
         return new ConsoleConfig(
-                listen(settings.text(BrokerSettings.CONSOLE_LISTENER)),
-                settings.int32(BrokerSettings.CONSOLE_MAX_CONNECTIONS),
-                settings.int64(BrokerSettings.CONSOLE_REQUEST_TIMEOUT_MS),
-                settings.int32(BrokerSettings.METRICS_MAX_SERIES));
+                        null,
+                        false,
+                        settings.int32(BrokerSettings.CONSOLE_MAX_CONNECTIONS),
+                        settings.int64(BrokerSettings.CONSOLE_REQUEST_TIMEOUT_MS),
+                        settings.int32(BrokerSettings.METRICS_MAX_SERIES))
+                .withListener(settings.text(BrokerSettings.CONSOLE_LISTENER));
+    }
+
+    /** Returns a copy with another value of {@code console.listener}. Throws a {@link ConfigException} if it is invalid. */
+    public ConsoleConfig withListener(@Nullable String text) {
+        boolean auto = "auto".equals(text);
+        return new ConsoleConfig(
+                listen(auto ? "127.0.0.1:" + DEFAULT_PORT : text), auto, maxConnections, requestTimeoutMs, maxSeries);
     }
 
     private static @Nullable Endpoint listen(@Nullable String text) {
-        if (text == null || text.isEmpty()) {
+        if (text == null || text.isEmpty() || text.equals("off")) {
             return null;
         }
         String key = BrokerSettings.CONSOLE_LISTENER.name();
-        if (text.contains("://") || text.lastIndexOf(':') < 1) {
-            throw new ConfigException(key, text, "expected HOST:PORT, such as 127.0.0.1:9644");
+        if (text.contains("://") || !text.contains(":")) {
+            throw new ConfigException(key, text, "expected auto, off or HOST:PORT, such as 127.0.0.1:9644");
         }
         return Endpoint.parse(key, "HTTP://" + text);
     }

@@ -1,6 +1,7 @@
 package io.splashdam.broker.console;
 
 import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.broker.config.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
@@ -23,6 +24,11 @@ public interface ConsoleFactory {
 
         /** Returns the port that is bound, also if the configured port is 0. */
         int port();
+
+        /** Returns {@code http://HOST:PORT}. */
+        default String url() {
+            return "http://" + new Endpoint("HTTP", host(), port()).address();
+        }
 
         /** Closes the port and all connections. */
         @Override

@@ -1,0 +1,53 @@
+package io.splashdam.streams.http;
+
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.console.ConsolePort;
+import io.splashdam.broker.console.Site;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.engine.app.AppQueries;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.settings.AppSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+
+/**
+ * Serves the web console of a process without a broker. It requires the same logins as {@link StateServer}, but other
+ * instances do not learn its address. Thread-safe.
+ *
+ * @param site what the console shows, so that connectors can be added
+ * @param url the address for a browser
+ */
+public record ApplicationConsole(Site site, ConsoleFactory.Server server, String url) implements AutoCloseable {
+    /**
+     * Opens the port.
+     *
+     * @throws StartFailure if logins cannot be checked
+     * @throws UncheckedIOException if the address cannot be bound
+     */
+    public static ApplicationConsole start(
+            StreamsConfig config, LogClient log, ConsoleConfig console, List<KafkaStreams> apps) {
+        HttpUsers users = AppQueries.readers(new AppSettings(config), log);
+        Site site = Site.withoutBroker(users, "READ on the group " + config.applicationId());
+        apps.forEach(app -> site.addApplication(new ShownApplication(app.internals())));
+        Supplier<SSLEngine> tls = StateServer.requiredTls(users, ConsolePort.address(console));
+        try {
+            ConsoleFactory.Server server = ConsolePort.open(site, console, tls);
+            return new ApplicationConsole(
+                    site, server, tls == null ? server.url() : server.url().replace("http:", "https:"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}
