@@ -37,6 +37,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  splashdam demo                          the included text, in a temporary directory",
+            "  splashdam demo --console                a shop at work, to explore in the web console",
             "  splashdam demo book.txt --all           every word as \"COUNT WORD\"",
             "  splashdam demo book.txt --data d        keeps the counts; a second run adds to them",
             "  splashdam demo book.txt -o json         prints JSON"
@@ -61,6 +62,12 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--all", description = "Print every word as \"COUNT WORD\", sorted by bytes.")
     private boolean isAll;
 
+    @Option(
+            names = "--console",
+            description =
+                    "Run a shop on a steady input until Ctrl-C instead, and print the address of its web console.")
+    private boolean isConsole;
+
     @Mixin
     private OutputOptions output = new OutputOptions();
 
@@ -70,7 +77,14 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
+        if (isConsole) {
+            if (file != null || data != null || isAll || output.isJson()) {
+                throw CommandFailure.usage("--console cannot be combined with other arguments", "omit them");
+            }
+            ShopDemo.run(terminal.out());
+            return ExitCode.OK.number();
+        }
         if (file != null && !Files.isRegularFile(file)) {
             throw CommandFailure.notFound("file " + file + " does not exist", "specify a text file");
         }

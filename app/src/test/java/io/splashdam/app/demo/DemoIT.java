@@ -1,16 +1,22 @@
 package io.splashdam.app.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.app.Main;
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.shell.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -94,6 +100,31 @@ class DemoIT {
     void anEmptyTextHasNoWords() throws IOException {
         assertThat(demo(text(new byte[0]).toString(), "--all")).isZero();
         assertThat(out.size()).isZero();
+    }
+
+    @Test
+    void theShopRunsUntilASignalAndLeavesNoFiles() throws Exception {
+        List<String> command = JavaCommand.of(Main.class, "demo", "--console");
+        command.add(1, "-Djava.io.tmpdir=" + directory);
+        Process shop = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            String ready = shop.inputReader(StandardCharsets.UTF_8).readLine();
+            URI health = URI.create(ready.replaceAll(".* console=", "") + "/health");
+            await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+                try (InputStream body = health.toURL().openStream()) {
+                    assertThat(body)
+                            .asString(StandardCharsets.UTF_8)
+                            .containsPattern("city-minutes.*\"records\":[1-9]");
+                }
+            });
+            shop.toHandle().destroy();
+            assertThat(shop.waitFor()).isZero();
+            assertThat(directory).isDirectoryNotContaining("glob:**/splashdam-demo*");
+        } finally {
+            shop.destroyForcibly().waitFor();
+        }
     }
 
     @Test

@@ -1,0 +1,88 @@
+package io.splashdam.samples.shop;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.jdbc.Database;
+import io.splashdam.connect.jdbc.JdbcSink;
+import io.splashdam.connect.pipeline.Pipeline;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.embedded.Embedded;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/**
+ * Runs a shop on a steady input: {@code bin/splashdam demo --console}.
+ *
+ * <pre>
+ *   storefront ─► orders, customers ─► checkout ─┬─► charged ─► shipping (a consumer group)
+ *                                                ├─► city-minutes ─► a database table
+ *                                                └─► orders-dead
+ * </pre>
+ */
+public final class Shop {
+    /** The settings of the broker, which limit the size of the data directory. */
+    public static final Map<String, String> SETTINGS = Map.of(
+            "console.listener",
+            "auto",
+            "num.partitions",
+            "4",
+            "log.segment.bytes",
+            "2mb",
+            "log.retention.bytes",
+            "8mb");
+
+    private static final String DEAD_LETTERS = "orders-dead";
+    private static final String DATABASE = "jdbc:h2:mem:shop;INIT=CREATE TABLE IF NOT EXISTS"
+            + " cities(city VARCHAR PRIMARY KEY, since VARCHAR, orders BIGINT)";
+    private static final long STEP_MS = 200;
+    private static final int ORDERS_PER_STEP = 50;
+
+    private Shop() {}
+
+    /**
+     * Runs the shop until {@code stop} is counted down.
+     *
+     * @param onStart is called when the application has started
+     */
+    public static void run(Splashdam splashdam, String bootstrap, Runnable onStart, CountDownLatch stop)
+            throws InterruptedException {
+        splashdam.client().createTopicIfAbsent(Checkout.ORDERS, 4, Map.of());
+        splashdam.client().createTopicIfAbsent(Checkout.CUSTOMERS, 4, Map.of("cleanup.policy", "compact"));
+        splashdam.client().createTopicIfAbsent(DEAD_LETTERS, 1, Map.of());
+        try (Storefront storefront = new Storefront(bootstrap);
+                Pipeline checkout = checkout(splashdam);
+                KafkaConsumer<String, String> shipping = shipping(bootstrap)) {
+            checkout.start();
+            shipping.subscribe(List.of(Checkout.CHARGED));
+            onStart.run();
+            while (!stop.await(STEP_MS, TimeUnit.MILLISECONDS)) {
+                storefront.sell(ORDERS_PER_STEP);
+                shipping.poll(Duration.ZERO);
+            }
+        }
+    }
+
+    private static Pipeline checkout(Splashdam splashdam) {
+        StreamsConfig config = StreamsConfig.of("checkout")
+                .with("commit.interval.ms", 500)
+                .with("processing.exception.handler", "continue")
+                .with("errors.dead.letter.queue.topic.name", DEAD_LETTERS);
+        JdbcSink dashboard = JdbcSink.into(Database.at(DATABASE, "", ""), "cities");
+        return new Pipeline(Checkout.topology(new CardService(), dashboard), config, Embedded.on(splashdam));
+    }
+
+    private static KafkaConsumer<String, String> shipping(String bootstrap) {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", bootstrap,
+                "group.id", "shipping",
+                "client.id", "warehouse",
+                "isolation.level", "read_committed",
+                "auto.offset.reset", "earliest",
+                "auto.commit.interval.ms", 1000);
+        return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+    }
+}
