@@ -21,8 +21,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule commandsDoNotKnowEachOther = slices().matching("io.splashdam.app.(*)..")
             .that(describe(
-                    "are not shared",
-                    slice -> !Set.of("layout", "placement", "stopped").contains(slice.getNamePart(1))))
+                    "are not shared", slice -> !Set.of("layout", "stopped").contains(slice.getNamePart(1))))
             .should()
             .notDependOnEachOther()
             .ignoreDependency(ResetCommand.class, PipelineDefinition.class);

@@ -1,8 +1,8 @@
 package io.splashdam.app.cluster;
 
 import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
-import io.splashdam.app.layout.PartitionState;
-import io.splashdam.app.layout.ThrottledReplicas;
+import io.splashdam.console.replicas.PartitionState;
+import io.splashdam.console.replicas.ThrottledReplicas;
 import io.splashdam.shell.Words;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.splashdam.app.cluster;
 
 import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
 import io.splashdam.app.layout.ClusterReader;
-import io.splashdam.app.layout.PartitionState;
-import io.splashdam.app.layout.ReplicaSizes;
+import io.splashdam.console.replicas.PartitionState;
+import io.splashdam.console.replicas.ReplicaSizes;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.KafkaFailures;
 import java.util.ArrayList;

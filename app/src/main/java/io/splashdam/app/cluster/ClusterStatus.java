@@ -1,7 +1,7 @@
 package io.splashdam.app.cluster;
 
-import io.splashdam.app.layout.PartitionState;
-import io.splashdam.app.layout.Reassignment;
+import io.splashdam.console.replicas.PartitionState;
+import io.splashdam.console.replicas.Reassignment;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

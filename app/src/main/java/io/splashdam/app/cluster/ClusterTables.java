@@ -1,7 +1,7 @@
 package io.splashdam.app.cluster;
 
 import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
-import io.splashdam.app.layout.PartitionState;
+import io.splashdam.console.replicas.PartitionState;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Words;
 import java.io.PrintStream;

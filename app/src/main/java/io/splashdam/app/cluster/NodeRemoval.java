@@ -1,7 +1,7 @@
 package io.splashdam.app.cluster;
 
 import io.splashdam.app.layout.ClusterReader;
-import io.splashdam.app.layout.PartitionState;
+import io.splashdam.console.replicas.PartitionState;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Polling;

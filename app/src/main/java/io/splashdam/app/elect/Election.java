@@ -2,7 +2,7 @@ package io.splashdam.app.elect;
 
 import io.splashdam.app.elect.ElectionReport.PartitionRow;
 import io.splashdam.app.layout.ClusterReader;
-import io.splashdam.app.layout.PartitionState;
+import io.splashdam.console.replicas.PartitionState;
 import io.splashdam.shell.Polling;
 import java.util.HashMap;
 import java.util.List;

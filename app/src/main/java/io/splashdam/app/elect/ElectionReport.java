@@ -1,6 +1,6 @@
 package io.splashdam.app.elect;
 
-import io.splashdam.app.layout.PartitionState;
+import io.splashdam.console.replicas.PartitionState;
 import io.splashdam.shell.Table;
 import java.io.PrintStream;
 import java.util.ArrayList;

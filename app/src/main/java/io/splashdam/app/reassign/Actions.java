@@ -1,5 +1,7 @@
 package io.splashdam.app.reassign;
 
+import io.splashdam.console.replicas.Layout;
+import io.splashdam.console.replicas.Move;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
@@ -16,13 +18,13 @@ import org.apache.kafka.common.TopicPartition;
  */
 record Actions(
         ReassignOptions options,
-        Snapshot snapshot,
+        Layout layout,
         Execution execution,
         Predicate<TopicPartition> isSelected,
         Terminal terminal,
         Consumer<Report> printer) {
     void run(List<Move> moves) {
-        List<Move> running = snapshot.running().values().stream()
+        List<Move> running = layout.running().values().stream()
                 .map(Move::of)
                 .filter(move -> isSelected.test(move.id()))
                 .toList();
@@ -31,10 +33,10 @@ record Actions(
         } else if (options.cancel) {
             execution.cancel(running);
             removeThrottles(isSelected);
-            printer.accept(execution.report(running, snapshot.sizes(), true));
+            printer.accept(execution.report(running, layout.sizes(), true));
         } else if (options.list || !options.hasPlan()) {
             throttle(running);
-            printer.accept(Report.of(running, snapshot.sizes(), move -> MoveState.RUNNING));
+            printer.accept(Report.of(running, layout.sizes(), move -> MoveState.RUNNING));
         } else {
             plan(moves);
         }
@@ -51,7 +53,7 @@ record Actions(
     }
 
     private void plan(List<Move> moves) {
-        List<Move> fresh = moves.stream().filter(snapshot::isNew).toList();
+        List<Move> fresh = moves.stream().filter(layout::isNew).toList();
         fresh.forEach(this::check);
         if (!fresh.isEmpty()) {
             terminal.err()
@@ -64,13 +66,13 @@ record Actions(
                                             .sum(),
                                     "replica"),
                             Words.bytes(fresh.stream()
-                                    .mapToLong(move -> move.bytesToCopy(snapshot.sizes()))
+                                    .mapToLong(move -> move.bytesToCopy(layout.sizes()))
                                     .sum()));
         }
         if (options.generate) {
             terminal.out().print(PlanFile.text(moves, Move::to));
         } else if (options.dryRun) {
-            printer.accept(Report.of(moves, snapshot.sizes(), this::stateBeforeStart));
+            printer.accept(Report.of(moves, layout.sizes(), this::stateBeforeStart));
         } else {
             start(moves, fresh);
             if (!finish(moves, !options.noWait).in(MoveState.RUNNING).isEmpty()) {
@@ -80,8 +82,8 @@ record Actions(
     }
 
     private void check(Move move) {
-        snapshot.requireFeasible(move);
-        int factor = snapshot.target(move.id()).size();
+        layout.requireFeasible(move);
+        int factor = layout.target(move.id()).size();
         if (options.keepFactor && move.to().size() != factor) {
             throw CommandFailure.usage(
                     "the plan changes the replication factor of " + move.id() + " from " + factor + " to "
@@ -91,17 +93,17 @@ record Actions(
     }
 
     private MoveState stateBeforeStart(Move move) {
-        if (snapshot.isNew(move)) {
+        if (layout.isNew(move)) {
             return MoveState.PLANNED;
         }
-        return snapshot.running().containsKey(move.id()) ? MoveState.RUNNING : MoveState.COMPLETE;
+        return layout.running().containsKey(move.id()) ? MoveState.RUNNING : MoveState.COMPLETE;
     }
 
     private void start(List<Move> moves, List<Move> fresh) {
-        if (!fresh.isEmpty() && !snapshot.running().isEmpty() && !options.additional) {
+        if (!fresh.isEmpty() && !layout.running().isEmpty() && !options.additional) {
             throw new CommandFailure(
                     ExitCode.CONFLICT,
-                    "the reassignment of " + Words.examples(snapshot.running().keySet()) + " is running",
+                    "the reassignment of " + Words.examples(layout.running().keySet()) + " is running",
                     "wait for it with --verify --wait, or add --additional");
         }
         if (options.rollbackFile != null && !fresh.isEmpty()) {
@@ -132,7 +134,7 @@ record Actions(
             execution.electPreferredLeaders(moves);
         }
         // The report comes first, so that no move is reported as complete while it keeps its throttle.
-        Report report = execution.report(moves, snapshot.sizes(), false);
+        Report report = execution.report(moves, layout.sizes(), false);
         removeThrottles(isSelected);
         printer.accept(report);
         List<String> different = report.in(MoveState.DIFFERENT);

@@ -1,24 +1,20 @@
 package io.splashdam.app.reassign;
 
 import io.splashdam.app.layout.ClusterReader;
-import io.splashdam.app.layout.ReplicaSizes;
+import io.splashdam.console.replicas.Move;
+import io.splashdam.console.replicas.Mover;
+import io.splashdam.console.replicas.ReplicaSizes;
+import io.splashdam.console.replicas.Throttle;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
-import io.splashdam.shell.KafkaFailures;
 import io.splashdam.shell.Polling;
 import io.splashdam.shell.Progress;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.Words;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
-import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 
 /** Starts, awaits and cancels reassignments. Each request is idempotent, and is repeated if a broker or the controller fails. */
 final class Execution {
@@ -31,12 +27,14 @@ final class Execution {
     private final Polling polling;
     private final Terminal terminal;
     private final Throttle throttle;
+    private final Mover mover;
 
     Execution(ClusterReader cluster, Polling polling, Terminal terminal) {
         this.cluster = cluster;
         this.polling = polling;
         this.terminal = terminal;
         throttle = new Throttle(cluster);
+        mover = new Mover(cluster);
     }
 
     void throttle(List<Move> moves, long bytesPerSecond) {
@@ -53,22 +51,11 @@ final class Execution {
         if (polling.isStopped()) {
             throw new CommandFailure(ExitCode.FAILED, "stopped before any reassignment was started", "");
         }
-        polling.runInBatches(
-                moves, batch -> alter(batch, move -> Optional.of(new NewPartitionReassignment(move.to()))));
+        polling.runInBatches(moves, mover::start);
     }
 
     void cancel(List<Move> moves) {
-        polling.runInBatches(moves, batch -> alter(batch, move -> Optional.empty()));
-    }
-
-    private void alter(List<Move> moves, Function<Move, Optional<NewPartitionReassignment>> change) {
-        var request = moves.stream().collect(Collectors.toMap(Move::id, change));
-        cluster.admin().alterPartitionReassignments(request).values().forEach((id, result) -> {
-            if (ClusterReader.exists(result)
-                    && !(KafkaFailures.failureOf(result) instanceof NoReassignmentInProgressException)) {
-                cluster.await(result, "changing the reassignment of " + id);
-            }
-        });
+        polling.runInBatches(moves, mover::cancel);
     }
 
     /** Blocks until none of the partitions is being reassigned, and prints the progress. */
@@ -106,15 +93,8 @@ final class Execution {
                 + " left to copy" + (down.isEmpty() ? "" : "; waiting for the fenced brokers " + down);
     }
 
-    /** The controller keeps a leader that remains a replica. A partition whose election fails keeps its leader too. */
     void electPreferredLeaders(List<Move> moves) {
-        polling.runInBatches(
-                moves,
-                batch -> cluster.await(
-                        cluster.admin()
-                                .electLeaders(ElectionType.PREFERRED, Move.ids(batch))
-                                .partitions(),
-                        "electing preferred leaders"));
+        polling.runInBatches(moves, mover::electPreferredLeaders);
     }
 
     /** Compares the cluster with the moves. It is read again for a while if any partition has a transient state. */

@@ -1,7 +1,8 @@
 package io.splashdam.app.reassign;
 
-import io.splashdam.app.layout.PartitionState;
-import io.splashdam.app.layout.Reassignment;
+import io.splashdam.console.replicas.Move;
+import io.splashdam.console.replicas.PartitionState;
+import io.splashdam.console.replicas.Reassignment;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

@@ -2,6 +2,7 @@ package io.splashdam.app.reassign;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.console.replicas.Move;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;

@@ -1,6 +1,9 @@
 package io.splashdam.app.reassign;
 
 import io.splashdam.app.layout.ClusterReader;
+import io.splashdam.console.replicas.Layout;
+import io.splashdam.console.replicas.PlanException;
+import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
@@ -71,21 +74,29 @@ public final class ReassignCommand implements Callable<Integer> {
                 var polling = new Polling(terminal)) {
             var cluster = new ClusterReader(admin, connect.bootstrap());
             Set<String> topics = cluster.topics(patterns);
-            Snapshot snapshot = polling.get(() -> Snapshot.read(cluster));
+            Layout layout = polling.get(() -> Layout.read(cluster));
             Predicate<TopicPartition> isSelected = plan::containsKey;
             if (options.planFile == null) {
                 isSelected = id -> topics.contains(id.topic());
-                snapshot.running().keySet().stream()
-                        .filter(isSelected)
-                        .forEach(id -> plan.put(id, snapshot.target(id)));
+                layout.running().keySet().stream().filter(isSelected).forEach(id -> plan.put(id, layout.target(id)));
             }
             if (options.goal.isGiven()) {
-                plan.putAll(options.goal.plan(snapshot, topics, options.hasTopics()));
+                plan.putAll(options.goal.toGoal().plan(layout, topics, options.hasTopics()));
             }
             var execution = new Execution(cluster, polling, terminal);
-            new Actions(options, snapshot, execution, isSelected, terminal, this::print).run(snapshot.moves(plan));
+            new Actions(options, layout, execution, isSelected, terminal, this::print).run(layout.moves(plan));
+        } catch (PlanException e) {
+            throw new CommandFailure(exitCode(e.kind()), String.valueOf(e.getMessage()), e.remedy());
         }
         return ExitCode.OK.number();
+    }
+
+    private static ExitCode exitCode(PlanException.Kind kind) {
+        return switch (kind) {
+            case INVALID -> ExitCode.USAGE;
+            case NOT_FOUND -> ExitCode.NOT_FOUND;
+            case OFFLINE -> ExitCode.CONFLICT;
+        };
     }
 
     private void print(Report report) {

@@ -1,6 +1,7 @@
 package io.splashdam.app.reassign;
 
-import io.splashdam.app.layout.ReplicaSizes;
+import io.splashdam.console.replicas.Move;
+import io.splashdam.console.replicas.ReplicaSizes;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Words;
 import java.io.PrintStream;

@@ -3,7 +3,7 @@
  * a reassignment is in the cluster, so the command can end at any point (ADR 30).
  *
  * <pre>
- *   GoalOptions (placement) or PlanFile ─► Snapshot (checks) ─► Move ─► Execution ─► Throttle ─► Report
+ *   GoalOptions (placement) or PlanFile ─► Layout (checks) ─► Move ─► Execution ─► Throttle ─► Report
  * </pre>
  */
 @NullMarked

@@ -1,7 +1,7 @@
 package io.splashdam.app.verify;
 
-import io.splashdam.app.layout.PartitionState;
 import io.splashdam.app.verify.Comparison.Mismatch;
+import io.splashdam.console.replicas.PartitionState;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.splashdam.app.verify;
 
 import io.splashdam.app.layout.ClusterReader;
-import io.splashdam.app.layout.PartitionState;
+import io.splashdam.console.replicas.PartitionState;
 import io.splashdam.shell.BrokerRequests;
 import io.splashdam.shell.Polling;
 import io.splashdam.shell.Progress;

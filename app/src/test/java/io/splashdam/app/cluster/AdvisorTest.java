@@ -3,9 +3,9 @@ package io.splashdam.app.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
-import io.splashdam.app.layout.PartitionState;
-import io.splashdam.app.layout.Reassignment;
-import io.splashdam.app.layout.ThrottledReplicas;
+import io.splashdam.console.replicas.PartitionState;
+import io.splashdam.console.replicas.Reassignment;
+import io.splashdam.console.replicas.ThrottledReplicas;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

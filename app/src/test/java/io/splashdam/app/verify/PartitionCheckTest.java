@@ -2,7 +2,7 @@ package io.splashdam.app.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.app.layout.PartitionState;
+import io.splashdam.console.replicas.PartitionState;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;

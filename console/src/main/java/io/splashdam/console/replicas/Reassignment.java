@@ -1,4 +1,4 @@
-package io.splashdam.app.layout;
+package io.splashdam.console.replicas;
 
 import java.util.List;
 

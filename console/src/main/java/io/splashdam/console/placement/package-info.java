@@ -6,6 +6,6 @@
  * </pre>
  */
 @NullMarked
-package io.splashdam.app.placement;
+package io.splashdam.console.placement;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.splashdam.app.placement;
+package io.splashdam.console.placement;
 
 import java.util.ArrayList;
 import java.util.Comparator;

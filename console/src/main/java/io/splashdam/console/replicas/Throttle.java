@@ -1,7 +1,5 @@
-package io.splashdam.app.reassign;
+package io.splashdam.console.replicas;
 
-import io.splashdam.app.layout.ClusterReader;
-import io.splashdam.app.layout.ThrottledReplicas;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,25 +16,27 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Sets and removes Kafka's replication throttles (KIP-73). Both operations are idempotent. Runs of the command may overlap,
+ * Sets and removes Kafka's replication throttles (KIP-73). Both operations are idempotent. Reassignments may overlap,
  * so each changes only the entries of its own partitions, and the rates remain while any replica is throttled.
  */
-final class Throttle {
+public final class Throttle {
     private static final List<String> RATES =
             List.of("leader.replication.throttled.rate", "follower.replication.throttled.rate");
 
-    private final ClusterReader cluster;
+    private final LayoutReader cluster;
 
     /** The entries that this run has added. The broker that is asked for the settings may not have applied them yet. */
     private final Map<Key, Set<String>> added = new HashMap<>();
 
     private record Key(String topic, String name) {}
 
-    Throttle(ClusterReader cluster) {
+    /** Creates the throttle of one run. Not thread-safe. */
+    public Throttle(LayoutReader cluster) {
         this.cluster = cluster;
     }
 
-    void apply(List<Move> moves, long bytesPerSecond) {
+    /** Limits the rate at which each broker sends and receives the copies of these moves. */
+    public void apply(List<Move> moves, long bytesPerSecond) {
         Set<Integer> brokers = new HashSet<>();
         for (Move move : moves) {
             if (!move.adding().isEmpty()) {
@@ -62,7 +62,7 @@ final class Throttle {
     }
 
     /** Removes the throttles of those selected partitions that are not being reassigned. Returns whether there were any. */
-    boolean release(Predicate<TopicPartition> isSelected) {
+    public boolean release(Predicate<TopicPartition> isSelected) {
         List<ThrottledReplicas> lists = currentLists();
         Set<TopicPartition> running = cluster.reassignments().keySet();
         var changes = new Changes();
@@ -130,7 +130,7 @@ final class Throttle {
 
         void send() {
             cluster.admin().incrementalAlterConfigs(operations).values().values().stream()
-                    .filter(ClusterReader::exists)
+                    .filter(LayoutReader::exists)
                     .forEach(result -> cluster.await(result, "changing the throttle"));
         }
     }

@@ -1,7 +1,5 @@
-package io.splashdam.app.reassign;
+package io.splashdam.console.replicas;
 
-import io.splashdam.app.layout.Reassignment;
-import io.splashdam.app.layout.ReplicaSizes;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,24 +10,29 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param from the replicas before any running reassignment
  */
-record Move(TopicPartition id, List<Integer> from, List<Integer> to) {
-    static Move of(Reassignment running) {
+public record Move(TopicPartition id, List<Integer> from, List<Integer> to) {
+    /** Returns the move of a running reassignment. */
+    public static Move of(Reassignment running) {
         return new Move(new TopicPartition(running.topic(), running.partition()), running.original(), running.target());
     }
 
-    static Set<TopicPartition> ids(List<Move> moves) {
+    /** Returns the partitions of the moves. */
+    public static Set<TopicPartition> ids(List<Move> moves) {
         return moves.stream().map(Move::id).collect(Collectors.toSet());
     }
 
-    List<Integer> adding() {
+    /** Returns the brokers that get a copy. */
+    public List<Integer> adding() {
         return to.stream().filter(broker -> !from.contains(broker)).toList();
     }
 
-    long bytesToCopy(ReplicaSizes sizes) {
+    /** Returns the size of all new replicas when they are complete. */
+    public long bytesToCopy(ReplicaSizes sizes) {
         return sizes.largest(id, from) * adding().size();
     }
 
-    long bytesCopied(ReplicaSizes sizes) {
+    /** Returns the current size of the new replicas. */
+    public long bytesCopied(ReplicaSizes sizes) {
         return Math.min(
                 bytesToCopy(sizes),
                 adding().stream().mapToLong(broker -> sizes.of(id, broker)).sum());

@@ -1,4 +1,4 @@
-package io.splashdam.app.placement;
+package io.splashdam.console.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;

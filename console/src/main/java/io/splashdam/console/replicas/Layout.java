@@ -1,11 +1,5 @@
-package io.splashdam.app.reassign;
+package io.splashdam.console.replicas;
 
-import io.splashdam.app.layout.ClusterReader;
-import io.splashdam.app.layout.PartitionState;
-import io.splashdam.app.layout.Reassignment;
-import io.splashdam.app.layout.ReplicaSizes;
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,28 +8,30 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /** The state of the cluster from which a plan is made, and against which it is checked before anything changes. */
-record Snapshot(
+public record Layout(
         Map<Integer, Node> brokers,
         Map<TopicPartition, PartitionState> partitions,
         Map<TopicPartition, Reassignment> running,
         ReplicaSizes sizes) {
-    static Snapshot read(ClusterReader cluster) {
+    /** Reads the whole cluster. */
+    public static Layout read(LayoutReader cluster) {
         // During a reassignment, a partition has the old and the new replicas. They must not be mistaken for its
         // replication factor if the reassignment begins or ends between two requests.
         Map<TopicPartition, Reassignment> running = cluster.reassignments();
         var partitions = cluster.partitions(cluster.topics());
         running.putAll(cluster.reassignments());
         running.keySet().retainAll(partitions.keySet());
-        return new Snapshot(cluster.brokers(), partitions, running, cluster.sizes(cluster.onlineBrokers()));
+        return new Layout(cluster.brokers(), partitions, running, cluster.sizes(cluster.onlineBrokers()));
     }
 
     /** Returns the replicas that a partition will have if no further reassignment is started. */
-    List<Integer> target(TopicPartition id) {
+    public List<Integer> target(TopicPartition id) {
         Reassignment reassignment = running.get(id);
         return reassignment == null ? partition(id).replicas() : reassignment.target();
     }
 
-    List<Move> moves(Map<TopicPartition, List<Integer>> plan) {
+    /** Returns the moves that lead to these replicas. */
+    public List<Move> moves(Map<TopicPartition, List<Integer>> plan) {
         List<Move> moves = new ArrayList<>();
         plan.forEach((id, to) -> {
             Reassignment reassignment = running.get(id);
@@ -45,18 +41,18 @@ record Snapshot(
     }
 
     /** Returns whether a move is neither complete nor running. */
-    boolean isNew(Move move) {
+    public boolean isNew(Move move) {
         return !target(move.id()).equals(move.to());
     }
 
     /** Refuses a move that would wait for a broker that is down. */
-    void requireFeasible(Move move) {
+    public void requireFeasible(Move move) {
         move.to().forEach(this::broker);
         boolean isShrinking = move.to().size() < move.from().size();
         (isShrinking ? move.to() : move.adding()).forEach(this::requireOnline);
         if (partition(move.id()).leader() < 0 && !Set.copyOf(move.to()).equals(Set.copyOf(move.from()))) {
-            throw new CommandFailure(
-                    ExitCode.CONFLICT,
+            throw new PlanException(
+                    PlanException.Kind.OFFLINE,
                     move.id() + " has no leader from which to copy",
                     "nothing was changed; start one of the brokers " + move.from() + ", or select other topics");
         }
@@ -64,8 +60,8 @@ record Snapshot(
 
     void requireOnline(int id) {
         if (broker(id).isFenced()) {
-            throw new CommandFailure(
-                    ExitCode.CONFLICT,
+            throw new PlanException(
+                    PlanException.Kind.OFFLINE,
                     "broker " + id + " is fenced",
                     "nothing was changed; start it, or choose another");
         }
@@ -74,7 +70,8 @@ record Snapshot(
     Node broker(int id) {
         Node broker = brokers.get(id);
         if (broker == null) {
-            throw CommandFailure.notFound("there is no broker " + id, "the brokers are " + brokers.keySet());
+            throw new PlanException(
+                    PlanException.Kind.NOT_FOUND, "there is no broker " + id, "the brokers are " + brokers.keySet());
         }
         return broker;
     }
@@ -82,8 +79,10 @@ record Snapshot(
     private PartitionState partition(TopicPartition id) {
         PartitionState state = partitions.get(id);
         if (state == null) {
-            throw CommandFailure.notFound(
-                    "there is no partition " + id, "`splashdam topics --describe` shows all partitions");
+            throw new PlanException(
+                    PlanException.Kind.NOT_FOUND,
+                    "there is no partition " + id,
+                    "`splashdam topics --describe` shows all partitions");
         }
         return state;
     }
