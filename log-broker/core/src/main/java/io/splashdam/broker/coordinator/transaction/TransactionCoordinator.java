@@ -338,6 +338,18 @@ public final class TransactionCoordinator implements AutoCloseable {
 
     // ---- administration
 
+    /**
+     * Aborts a transaction as if it had timed out, so that its producer cannot commit it. Completes with INVALID_TXN_STATE
+     * if it is no longer open.
+     */
+    public CompletionStage<ErrorCode> abort(AbortRequest request) {
+        return runtime.submit(
+                partitionFor(request.transactionalId()),
+                REQUEST_BYTES,
+                (shard, pendingRequest, now) -> shard.abort(request, pendingRequest, now),
+                error -> error);
+    }
+
     /** Describes one transactional id. */
     public CompletionStage<DescribedTransaction> describe(String transactionalId) {
         if (transactionalId.isEmpty()) {

@@ -405,6 +405,17 @@ final class TransactionShard implements CoordinatorShard {
         return Decision.respond(pendingRequest, new ListedTransactions(ErrorCode.NONE, all));
     }
 
+    Decision abort(AbortRequest request, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
+        TransactionEntry entry = entries.get(request.transactionalId());
+        if (entry == null || !request.matches(entry.stored)) {
+            return Decision.respond(pendingRequest, ErrorCode.INVALID_TXN_STATE);
+        }
+        List<CoordinatorRecord> records = new ArrayList<>(1);
+        List<Effect> effects = new ArrayList<>(1);
+        fence(entry, now, records, effects);
+        return new Decision(records, List.of(new Completion<>(pendingRequest, ErrorCode.NONE)), effects, null);
+    }
+
     // ---- timers
 
     private void schedule(TransactionEntry entry) {
@@ -432,6 +443,7 @@ final class TransactionShard implements CoordinatorShard {
                 retryMarkers(entry, now, effects);
                 schedule(entry);
             } else {
+                listener.onTimedOut(transactionalId, entry.stored.producerId(), entry.stored.timeoutMs());
                 // The record is replayed after this step, which sets the next timer.
                 fence(entry, now, records, effects);
             }
@@ -445,7 +457,6 @@ final class TransactionShard implements CoordinatorShard {
     private void fence(
             TransactionEntry entry, ClockReading now, List<CoordinatorRecord> records, List<Effect> effects) {
         Transaction stored = entry.stored;
-        listener.onTimedOut(entry.transactionalId, stored.producerId(), stored.timeoutMs());
         boolean isVersion2Now = isVersion2.getAsBoolean();
         Transaction fenced = stored.fenced(isVersion2Now, Transaction.NO_PRODUCER_ID, now.wallMs());
         entry.lastEpoch = isVersion2Now ? stored.epoch() : Transaction.NO_EPOCH;
