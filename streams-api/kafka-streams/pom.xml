@@ -85,6 +85,7 @@
                     <include>io/splashdam/broker/config/Unit*</include>
                     <include>io/splashdam/broker/console/*Report*</include>
                     <include>io/splashdam/broker/failure/**</include>
+                    <include>io/splashdam/broker/graph/**</include>
                   </includes>
                 </filter>
               </filters>

@@ -2,6 +2,8 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.BrokerConfig;
@@ -9,6 +11,7 @@ import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.Site;
+import io.splashdam.broker.console.WebConsole;
 import io.splashdam.broker.controller.BrokerConfigChanges;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.GroupConfigChanges;
@@ -26,19 +29,23 @@ import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.recovery.RecoveryReport;
+import io.splashdam.broker.metrics.ProducerTraffic;
 import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.Ring;
 import io.splashdam.broker.supervision.Supervisor;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -72,6 +79,8 @@ public final class Broker implements AutoCloseable {
     private final BrokerMonitoring monitoring;
     private final ScheduledExecutorService maintenance;
     private final BrokerSecurity security;
+    private final @Nullable Peers peers;
+    private final ProducerTraffic producerTraffic = new ProducerTraffic();
     private volatile ClusterImage image;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile boolean isAbandoned;
@@ -102,6 +111,7 @@ public final class Broker implements AutoCloseable {
 
         NodeMode.Loaded loaded = mode.load(directory, this::image, security.authentication());
         controller = loaded.controller();
+        peers = loaded.peers();
         image = loaded.image();
         startup.applyMetadata(image, security, monitoring);
         recoveryReport = startup.recoverLogs(directory, loaded);
@@ -251,6 +261,16 @@ public final class Broker implements AutoCloseable {
         return security.authentication();
     }
 
+    /** Returns the users of an HTTP endpoint that admits those whose permissions pass a test. */
+    public HttpUsers httpUsers(Predicate<Permissions> isAllowed) {
+        return new BrokerHttpUsers(authentication(), authorizer(), audit(), isAllowed);
+    }
+
+    /** Returns what the producers of all listeners have sent. */
+    public ProducerTraffic producerTraffic() {
+        return producerTraffic;
+    }
+
     /** Returns the partitions that this broker hosts. */
     public Partitions partitions() {
         return partitions;
@@ -361,8 +381,45 @@ public final class Broker implements AutoCloseable {
      * /ready} reports success. In a cluster it blocks until the controller has unfenced the broker.
      */
     public void markReady() {
+        // A node without a console still reports to the consoles of the others.
+        WebConsole web = console() != null || peers != null ? webConsole() : null;
         mode.awaitReady();
+        if (web != null && console() != null) {
+            web.startRecording();
+        }
         monitoring.onReady();
+    }
+
+    /**
+     * Opens the web console on an address, until the broker is closed.
+     *
+     * @throws IOException if the address cannot be bound, or {@code splashdam-console} is missing
+     */
+    public ConsoleFactory.Server openConsole(InetSocketAddress address) throws IOException {
+        WebConsole web = webConsole();
+        if (web == null) {
+            throw new IOException("Cannot open the console: add the dependency io.splashdam:splashdam-console.");
+        }
+        synchronized (toClose) {
+            ConsoleFactory.Server server = monitoring.serve(address);
+            toClose.push(server);
+            web.startRecording();
+            return server;
+        }
+    }
+
+    /** Returns null if its module is missing. */
+    private @Nullable WebConsole webConsole() {
+        synchronized (toClose) {
+            Iterator<WebConsoleFactory> factories =
+                    ServiceLoader.load(WebConsoleFactory.class).iterator();
+            if (site().webConsole() == null && factories.hasNext()) {
+                WebConsole web = factories.next().open(this, peers);
+                site().setWebConsole(web);
+                toClose.push(web);
+            }
+            return site().webConsole();
+        }
     }
 
     /** Notes the fetch of another broker, which shows that this one can be reached. */

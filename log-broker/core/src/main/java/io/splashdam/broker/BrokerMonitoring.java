@@ -51,7 +51,7 @@ final class BrokerMonitoring {
     private final GroupMetrics groups;
     private final Supplier<ClusterImage> image;
     private final Partitions partitions;
-    private ConsoleFactory.@Nullable Server console;
+    private volatile ConsoleFactory.@Nullable Server console;
 
     private BrokerMonitoring(
             BrokerConfig config,
@@ -177,6 +177,15 @@ final class BrokerMonitoring {
             status.onJoined(controlPlane, mode::isUnreachable, () -> catchUp.remaining(image.get()));
         }
         status.setPhase(BrokerStatus.Phase.RECOVERED);
+    }
+
+    /** Opens a further server. It becomes the console if there is none. */
+    ConsoleFactory.Server serve(InetSocketAddress address) throws IOException {
+        ConsoleFactory.Server server = site.serve(address, config.console(), null);
+        if (console == null) {
+            console = server;
+        }
+        return server;
     }
 
     void onReady() {

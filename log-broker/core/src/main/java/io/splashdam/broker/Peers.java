@@ -9,6 +9,7 @@ import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.replication.ReplicaLog;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -20,6 +21,9 @@ public interface Peers extends TransactionPeers, AutoCloseable {
 
     /** The tagged field of OffsetForLeaderEpoch that asks for a {@link ReplicaLog}. */
     int REPLICA_LOG_TAG = 21_317;
+
+    /** The tagged field of DescribeLogDirs with a call between web consoles, and with its response (ADR 86). */
+    int CONSOLE_TAG = 21_318;
 
     /**
      * Returns a new connection on which this broker fetches as a follower.
@@ -37,6 +41,11 @@ public interface Peers extends TransactionPeers, AutoCloseable {
     /** Returns the logs of those replicas of a broker that are in the given leader epochs. */
     CompletableFuture<Map<TopicIdPartition, ReplicaLog>> logsOf(
             int brokerId, Map<TopicIdPartition, Integer> leaderEpochs);
+
+    /** Calls the web console of a broker. The result is empty if it has none, like Apache Kafka. */
+    default CompletableFuture<Optional<byte[]>> callConsole(int brokerId, byte[] call) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
 
     /** Returns the requests of the in-process client. */
     BrokerRequests clientRequests();

@@ -3,11 +3,14 @@ package io.splashdam.broker;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.log.disk.MemoryDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -161,6 +164,23 @@ public final class Splashdam implements AutoCloseable {
         try {
             ListenerFactory.Listener listener = broker.listen("127.0.0.1", port);
             return listener.host() + ":" + listener.port();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Opens the web console on the loopback interface. Requires {@code splashdam-console} on the class path. The setting
+     * {@code console.listener} opens it on any address.
+     *
+     * @param port the port to bind, or 0 for any free port
+     * @return the address for a browser
+     * @throws UncheckedIOException if the port is in use, or the module is missing
+     */
+    public URI console(int port) {
+        try {
+            ConsoleFactory.Server server = broker.openConsole(new InetSocketAddress("127.0.0.1", port));
+            return URI.create("http://" + server.host() + ":" + server.port() + "/");
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }

@@ -60,6 +60,7 @@ class ArchitectureTest {
                     "limit",
                     "cluster",
                     "cluster.security",
+                    "graph",
                     "backup",
                     "failure"));
 

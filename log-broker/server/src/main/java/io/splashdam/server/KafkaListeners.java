@@ -138,7 +138,11 @@ public final class KafkaListeners implements ListenerFactory {
     private static RequestTimer watch(Broker broker) {
         return new RequestTimer(
                 System::nanoTime,
-                broker.metrics().shared(RequestMetrics.class, RequestMetrics::new),
+                broker.metrics()
+                        .shared(
+                                RequestMetrics.class,
+                                () -> new RequestMetrics(
+                                        broker.producerTraffic().latency())),
                 new SlowRequestLog(broker.config().slowRequestMs()));
     }
 

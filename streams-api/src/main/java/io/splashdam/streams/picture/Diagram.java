@@ -1,5 +1,6 @@
 package io.splashdam.streams.picture;
 
+import io.splashdam.broker.graph.LayeredLayout.Line;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -75,8 +76,6 @@ final class Diagram {
      * @param group the number of its sub-topology or, among several applications, of its application; or {@link #NO_GROUP}
      */
     record Box(int number, Kind kind, String label, List<String> details, String fullName, int group) {}
-
-    record Line(int from, int to) {}
 
     /** A sub-topology with the boxes of its operators, by their names. */
     private record Part(App app, SubTopology graph, int group, Map<String, Integer> operators) {

@@ -1,8 +1,9 @@
 package io.splashdam.streams.picture;
 
+import io.splashdam.broker.graph.LayeredLayout;
+import io.splashdam.broker.graph.LayeredLayout.Path;
+import io.splashdam.broker.graph.LayeredLayout.Point;
 import io.splashdam.streams.picture.Diagram.Box;
-import io.splashdam.streams.picture.LayeredLayout.Path;
-import io.splashdam.streams.picture.LayeredLayout.Point;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,11 +44,21 @@ final class Svg {
 
     private final LayeredLayout layeredLayout;
     private final Map<Integer, String> groups;
+    private final List<Box> boxes;
     private final StringBuilder text = new StringBuilder();
 
-    Svg(LayeredLayout layeredLayout, Map<Integer, String> groups) {
-        this.groups = groups;
-        this.layeredLayout = layeredLayout;
+    Svg(Diagram diagram) {
+        groups = diagram.groups();
+        boxes = diagram.boxes();
+        layeredLayout = layout(diagram);
+    }
+
+    static LayeredLayout layout(Diagram diagram) {
+        return LayeredLayout.of(
+                diagram.boxes().stream()
+                        .map(box -> new LayeredLayout.Size(width(box), height(box)))
+                        .toList(),
+                diagram.lines());
     }
 
     static double width(Box box) {
@@ -78,7 +89,7 @@ final class Svg {
         text.append(STYLE);
         text.append(format("<g transform=\"translate(%.1f,%.1f)\">%n", (width - layeredLayout.width()) / 2, MARGIN));
         layeredLayout.paths().forEach(this::draw);
-        layeredLayout.boxes().forEach(this::draw);
+        boxes.forEach(box -> draw(box, layeredLayout.boxes().get(box.number())));
         text.append("</g>\n");
         double x = MARGIN;
         for (Map.Entry<Integer, String> group : groups.entrySet()) {
@@ -96,34 +107,25 @@ final class Svg {
         return name.length() * CHAR + 30;
     }
 
-    private static Box box(Point point) {
-        Box box = point.box;
-        if (box == null) {
-            throw new IllegalStateException("Expected a box, but found a bend of a line");
-        }
-        return box;
-    }
-
     private void draw(Path path) {
         List<Point> points = path.points();
         Point last = points.get(points.size() - 1);
-        double x = points.get(0).x;
-        double y = points.get(0).y + points.get(0).height / 2;
+        double x = points.get(0).x();
+        double y = points.get(0).y() + points.get(0).height() / 2;
         text.append(format("<path class=\"line\" marker-end=\"url(#tip)\" d=\"M%.1f,%.1f", x, y));
         for (Point point : points.subList(1, points.size())) {
-            double to = point == last ? point.y - point.height / 2 - 1 : point.y;
+            double to = point == last ? point.y() - point.height() / 2 - 1 : point.y();
             double bow = (to - y) / 2;
-            text.append(format(" C%.1f,%.1f %.1f,%.1f %.1f,%.1f", x, y + bow, point.x, to - bow, point.x, to));
-            x = point.x;
+            text.append(format(" C%.1f,%.1f %.1f,%.1f %.1f,%.1f", x, y + bow, point.x(), to - bow, point.x(), to));
+            x = point.x();
             y = to;
         }
         text.append("\"/>\n");
     }
 
-    private void draw(Point point) {
-        Box box = box(point);
-        double left = point.x - point.width / 2;
-        double top = point.y - point.height / 2;
+    private void draw(Box box, Point point) {
+        double left = point.x() - point.width() / 2;
+        double top = point.y() - point.height() / 2;
         boolean isOperator = box.kind() == Diagram.Kind.OPERATOR;
         text.append("<g><title>").append(escaped(box.fullName())).append("</title>");
         text.append(format(
@@ -136,17 +138,17 @@ final class Svg {
                 },
                 left,
                 top,
-                point.width,
-                point.height,
-                isOperator ? 5 : box.kind() == Diagram.Kind.CONNECTOR ? 0 : point.height / 2,
+                point.width(),
+                point.height(),
+                isOperator ? 5 : box.kind() == Diagram.Kind.CONNECTOR ? 0 : point.height() / 2,
                 isOperator ? " fill=\"" + colour(box.group()) + "\"" : ""));
         double y = top + 20;
-        text.append(format("<text x=\"%.1f\" y=\"%.1f\">", point.x, y))
+        text.append(format("<text x=\"%.1f\" y=\"%.1f\">", point.x(), y))
                 .append(escaped(shorten(box.label())))
                 .append("</text>");
         for (String line : box.details()) {
             y += LINE;
-            text.append(format("<text class=\"small\" x=\"%.1f\" y=\"%.1f\">", point.x, y))
+            text.append(format("<text class=\"small\" x=\"%.1f\" y=\"%.1f\">", point.x(), y))
                     .append(isOperator ? "⛁ " : "")
                     .append(escaped(shorten(line)))
                     .append("</text>");

@@ -50,7 +50,7 @@ public final class TopologyPicture {
 
     /** Returns the diagram as an SVG document. It adapts to the light or dark colour scheme of the viewer. */
     public String toSvg() {
-        return new Svg(LayeredLayout.of(diagram), diagram.groups()).toString();
+        return new Svg(diagram).toString();
     }
 
     /** Returns the diagram as a Mermaid flowchart, which many Markdown viewers display. */

@@ -6,8 +6,7 @@
  *                                          └─► LayeredLayout (layers, order, positions) ─► Svg
  * </pre>
  *
- * <p>The package contains no threads and no I/O. The layout follows Sugiyama, Tagawa and Toda, "Methods for visual
- * understanding of hierarchical system structures" (1981).
+ * <p>The package contains no threads and no I/O.
  */
 @NullMarked
 package io.splashdam.streams.picture;

@@ -2,6 +2,9 @@ package io.splashdam.streams.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.graph.LayeredLayout;
+import io.splashdam.broker.graph.LayeredLayout.Path;
+import io.splashdam.broker.graph.LayeredLayout.Point;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
@@ -15,8 +18,6 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
-import io.splashdam.streams.picture.LayeredLayout.Path;
-import io.splashdam.streams.picture.LayeredLayout.Point;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -97,7 +98,7 @@ class TopologyPictureTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void nothingOverlapsAndEveryLineLeadsDown(long seed) {
-        LayeredLayout layeredLayout = LayeredLayout.of(Diagram.of(random(seed)));
+        LayeredLayout layeredLayout = Svg.layout(Diagram.of(random(seed)));
 
         assertThat(layeredLayout.boxes()).hasSizeGreaterThan(30);
         for (Point one : layeredLayout.boxes()) {
@@ -107,14 +108,15 @@ class TopologyPictureTest {
         }
         for (Path path : layeredLayout.paths()) {
             for (int i = 1; i < path.points().size(); i++) {
-                assertThat(path.points().get(i).y).isGreaterThan(path.points().get(i - 1).y);
+                assertThat(path.points().get(i).y())
+                        .isGreaterThan(path.points().get(i - 1).y());
             }
         }
     }
 
     private static boolean areApart(Point one, Point other) {
-        return Math.abs(one.x - other.x) >= (one.width + other.width) / 2
-                || Math.abs(one.y - other.y) >= (one.height + other.height) / 2;
+        return Math.abs(one.x() - other.x()) >= (one.width() + other.width()) / 2
+                || Math.abs(one.y() - other.y()) >= (one.height() + other.height()) / 2;
     }
 
     @Test
@@ -171,6 +173,6 @@ class TopologyPictureTest {
         Diagram diagram = Diagram.of(builder.build());
 
         assertThat(diagram.boxes()).extracting(Diagram.Box::label).containsExactly("filter 1", "circle", "circle");
-        assertThat(diagram.lines()).containsExactly(new Diagram.Line(0, 1), new Diagram.Line(2, 0));
+        assertThat(diagram.lines()).containsExactly(new LayeredLayout.Line(0, 1), new LayeredLayout.Line(2, 0));
     }
 }

@@ -167,6 +167,12 @@ final class BrokerSettings {
             "The address of the web console, which also serves /health, /ready and /metrics: HOST:PORT, off,"
                     + " or auto for 127.0.0.1:9644 or else a free port. The default is auto for the commands"
                     + " broker and run, and otherwise off."));
+    static final Setting CONSOLE_HOST_NAMES = add(Setting.list(
+            "console.host.names",
+            "",
+            List.of(),
+            "Further host names under which browsers may open the console, such as that of a proxy. IP addresses, localhost and"
+                    + " the hosts of this broker's listeners are always accepted."));
     static final Setting CONSOLE_MAX_CONNECTIONS = add(Setting.int32(
             "console.max.connections",
             NONE,

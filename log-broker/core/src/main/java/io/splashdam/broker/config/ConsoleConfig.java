@@ -1,5 +1,6 @@
 package io.splashdam.broker.config;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,14 +11,20 @@ import org.jspecify.annotations.Nullable;
  * @param maxConnections {@code console.max.connections}
  * @param requestTimeoutMs {@code console.request.timeout.ms}
  * @param maxSeries {@code metrics.max.series}
+ * @param hostNames {@code console.host.names}
  */
 public record ConsoleConfig(
-        @Nullable Endpoint listen, boolean isAuto, int maxConnections, long requestTimeoutMs, int maxSeries) {
+        @Nullable Endpoint listen,
+        boolean isAuto,
+        int maxConnections,
+        long requestTimeoutMs,
+        int maxSeries,
+        List<String> hostNames) {
     /** The port that {@code console.listener=auto} tries first. */
     public static final int DEFAULT_PORT = 9644;
 
     /** The limits of a server that an application has opened for itself. */
-    public static final ConsoleConfig OF_APPLICATIONS = new ConsoleConfig(null, false, 256, 30_000, 20_000);
+    public static final ConsoleConfig OF_APPLICATIONS = new ConsoleConfig(null, false, 256, 30_000, 20_000, List.of());
 
     static ConsoleConfig of(Settings settings) {
         return new ConsoleConfig(
@@ -25,7 +32,8 @@ public record ConsoleConfig(
                         false,
                         settings.int32(BrokerSettings.CONSOLE_MAX_CONNECTIONS),
                         settings.int64(BrokerSettings.CONSOLE_REQUEST_TIMEOUT_MS),
-                        settings.int32(BrokerSettings.METRICS_MAX_SERIES))
+                        settings.int32(BrokerSettings.METRICS_MAX_SERIES),
+                        settings.list(BrokerSettings.CONSOLE_HOST_NAMES))
                 .withListener(settings.text(BrokerSettings.CONSOLE_LISTENER));
     }
 
@@ -33,7 +41,12 @@ public record ConsoleConfig(
     public ConsoleConfig withListener(@Nullable String text) {
         boolean auto = "auto".equals(text);
         return new ConsoleConfig(
-                listen(auto ? "127.0.0.1:" + DEFAULT_PORT : text), auto, maxConnections, requestTimeoutMs, maxSeries);
+                listen(auto ? "127.0.0.1:" + DEFAULT_PORT : text),
+                auto,
+                maxConnections,
+                requestTimeoutMs,
+                maxSeries,
+                hostNames);
     }
 
     private static @Nullable Endpoint listen(@Nullable String text) {

@@ -18,6 +18,8 @@ public record Page(
     public static final int FORBIDDEN = 403;
     public static final int NOT_FOUND = 404;
     public static final int METHOD_NOT_ALLOWED = 405;
+    public static final int CONFLICT = 409;
+    public static final int TOO_LARGE = 413;
     public static final int SERVER_ERROR = 500;
     public static final int UNAVAILABLE = 503;
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   /health, /ready                 everyone
+ *   /, /web/…, /api/…               the web console, if there is one, which checks the access itself
  *   /, /metrics, /applications      the monitors of the site
  *   /applications/NAME/…            the readers of the application
  *   /stores/STORE/…, /topology      the same, if exactly one application has such a page
@@ -47,6 +48,10 @@ public final class Pages {
         }
         if (requiredTls != null && !request.isTls()) {
             return Page.error(Page.FORBIDDEN, "This page requires https");
+        }
+        WebConsole web = site.webConsole();
+        if (web != null && request.isOfWebConsole()) {
+            return web.at(request);
         }
         boolean isNamed = path.size() > 1 && path.get(0).equals(APPLICATIONS);
         List<ApplicationPages> owners = isNamed ? named(path.get(1)) : owners(path);
@@ -104,6 +109,11 @@ public final class Pages {
         if (!owners.isEmpty()) {
             return Page.error(
                     Page.BAD_REQUEST, "Several applications have " + path + ". Use one of " + addresses(owners, path));
+        }
+        if (request.isApi() && site.isConsole()) {
+            return Page.error(
+                    Page.UNAVAILABLE,
+                    "The API requires a broker that has started, and splashdam-console on its class path.");
         }
         return switch (path) {
             case "/" -> Page.of("text/plain", "splashdam: " + String.join(" ", ADDRESSES) + "\n");

@@ -3,6 +3,7 @@ package io.splashdam.broker.console;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
@@ -10,12 +11,31 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A GET or HEAD request.
+ * An HTTP request.
  *
  * @param uri has a path that begins with a slash
  * @param headers returns the value of a header, or null
+ * @param body the body of a POST request; null for GET and HEAD
  */
-public record Request(URI uri, Function<String, @Nullable String> headers, InetAddress peer, boolean isTls) {
+public record Request(
+        URI uri,
+        Function<String, @Nullable String> headers,
+        InetAddress peer,
+        boolean isTls,
+        @Nullable ByteBuffer body) {
+    /** The beginning of the paths of the JSON API. Only they accept POST. */
+    public static final String API = "/api/";
+
+    /** Returns true for the JSON API. */
+    public boolean isApi() {
+        return uri.getRawPath().startsWith(API);
+    }
+
+    /** Returns true for the paths that a {@link WebConsole} serves. */
+    public boolean isOfWebConsole() {
+        return isApi() || uri.getRawPath().equals("/") || uri.getRawPath().startsWith("/web/");
+    }
+
     /** Returns the decoded segments of the path. There are none for {@code /}. */
     public List<String> path() {
         String path = uri.getRawPath().substring(1);

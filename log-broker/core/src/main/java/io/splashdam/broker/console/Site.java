@@ -26,6 +26,8 @@ public final class Site {
     private final Map<String, ApplicationPages> applications = new ConcurrentSkipListMap<>();
     private final Map<String, ConnectorComponent> connectors = new ConcurrentSkipListMap<>();
 
+    private volatile @Nullable WebConsole webConsole;
+
     private Site(
             HttpUsers monitors,
             String permission,
@@ -54,6 +56,30 @@ public final class Site {
     /** Returns a site for another server, with the same broker but without applications and connectors. */
     public Site withoutComponents() {
         return new Site(monitors, permission, metrics, broker, false);
+    }
+
+    /**
+     * Returns an empty site that also has the web console, if its module is present. It is for a process without a broker,
+     * and records its history until the process ends.
+     */
+    public Site asConsole() {
+        Site console = new Site(monitors, permission, metrics, broker, true);
+        ServiceLoader.load(WebConsole.Factory.class).findFirst().ifPresent(factory -> {
+            WebConsole web = factory.open(console);
+            console.setWebConsole(web);
+            web.startRecording();
+        });
+        return console;
+    }
+
+    /** Makes the servers of this site show a web console. */
+    public void setWebConsole(WebConsole web) {
+        webConsole = web;
+    }
+
+    /** Returns the web console, or null if there is none or the broker has not started. */
+    public @Nullable WebConsole webConsole() {
+        return webConsole;
     }
 
     /** Adds an application in the place of any other with its name. Returns an action that removes it. */
@@ -127,11 +153,13 @@ public final class Site {
         return broker == null ? null : broker.get();
     }
 
-    HttpUsers monitors() {
+    /** Returns the users who may read the metrics. */
+    public HttpUsers monitors() {
         return monitors;
     }
 
-    String permission() {
+    /** Names what these users need, for messages. */
+    public String permission() {
         return permission;
     }
 

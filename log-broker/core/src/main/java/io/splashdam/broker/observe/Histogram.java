@@ -1,6 +1,9 @@
 package io.splashdam.broker.observe;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /** Represents a histogram of durations, with buckets from 0.1 ms to 10 s. Lock-free and thread-safe. */
 public final class Histogram {
@@ -59,6 +62,28 @@ public final class Histogram {
     /** Returns the sum of all durations in nanoseconds. */
     public long sumNs() {
         return sumNs.sum();
+    }
+
+    /** Returns the number of durations in each bucket. */
+    public List<Long> counts() {
+        return Stream.of(counts).map(LongAdder::sum).toList();
+    }
+
+    /** Estimates a quantile from the counts or rates of the buckets, as Prometheus does. Returns NaN if all are 0. */
+    public static double quantileMs(double quantile, double[] counts) {
+        double rank = quantile * Arrays.stream(counts).sum();
+        if (rank == 0) {
+            return Double.NaN;
+        }
+        long lowerNs = 0;
+        for (int i = 0; i < BOUNDS_NS.length; i++) {
+            if (rank <= counts[i]) {
+                return (lowerNs + (BOUNDS_NS[i] - lowerNs) * rank / counts[i]) / MS;
+            }
+            rank -= counts[i];
+            lowerNs = BOUNDS_NS[i];
+        }
+        return (double) lowerNs / MS;
     }
 
     static int buckets() {

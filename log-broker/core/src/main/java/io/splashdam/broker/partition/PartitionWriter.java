@@ -55,6 +55,9 @@ public final class PartitionWriter {
     private final List<TransactionStep> stagedTransactions = new ArrayList<>();
     private boolean isMarkedForWrite;
 
+    /** Not volatile, because it is written for each batch, and readers tolerate an outdated value. */
+    private long admittedRecords;
+
     /** The effect of a staged batch on its producer's transaction: the batch either continues or ends it. */
     private record TransactionStep(long producerId, short epoch, boolean isEnd) {}
 
@@ -114,9 +117,11 @@ public final class PartitionWriter {
         if (leadership != null && leadership.isUnderMinIsr() && rule.requiresAllReplicas()) {
             return admission.rejected(ErrorCode.NOT_ENOUGH_REPLICAS, leadership.describeUnderMinIsr());
         }
+        long records = 0;
         Owner newOwner = null;
         for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
             view.wrap(batches, at);
+            records += view.isControl() ? 0 : view.count();
             if (view.hasProducerId()) {
                 if (!appender.producers().contains(view.producerId())) {
                     newOwner = view.isControl() ? NewProducers.MARKERS : client;
@@ -130,6 +135,7 @@ public final class PartitionWriter {
                 }
             }
         }
+        admittedRecords += records;
         noteTransactions(batches);
         long baseOffset = appender.stage(batches, partition.leaderEpoch(), nowMs);
         if (newOwner != null) {
@@ -137,6 +143,11 @@ public final class PartitionWriter {
             appender.producers().setOwner(view.producerId(), newOwner);
         }
         return admission.staged(baseOffset, logAppendTime(nowMs));
+    }
+
+    /** Returns how many records this leader has admitted, without transaction markers. May be called by any thread. */
+    public long admittedRecords() {
+        return admittedRecords;
     }
 
     /** Checks the batch in {@link #view}, whose producer the partition does not know. */

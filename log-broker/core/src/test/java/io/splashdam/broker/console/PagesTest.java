@@ -47,7 +47,7 @@ class PagesTest {
     private static int status(Site site, String peer, String host) throws UnknownHostException {
         site.addApplication(new Counts("app", HttpUsers.EVERYONE, null));
         Request request = new Request(
-                URI.create("/stores/counts/a"), Map.of("Host", host)::get, InetAddress.getByName(peer), false);
+                URI.create("/stores/counts/a"), Map.of("Host", host)::get, InetAddress.getByName(peer), false, null);
         return new Pages(site, null, null).at(request).status();
     }
 }

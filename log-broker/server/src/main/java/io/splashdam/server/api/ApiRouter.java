@@ -132,7 +132,7 @@ public final class ApiRouter implements FrameHandler {
         lookup = new PartitionLookup(images, broker.partitions(), broker.controlPlane(), config);
         apis = broker.image().isCluster() ? SupportedApis.ALL : SupportedApis.SINGLE_NODE;
         decoder = new RequestDecoder(apis);
-        produce = new Produce(lookup, listener, broker.ring(), broker.verifier(), config, broker.clock());
+        produce = new Produce(lookup, listener, broker);
         fetch = new Fetch(
                 new FetchSources(lookup, listener, sessions, config, broker.controlPlane()),
                 broker::onFollowerFetch,
@@ -166,7 +166,7 @@ public final class ApiRouter implements FrameHandler {
         route(
                 35,
                 DescribeLogDirsRequestData.class,
-                new DescribeLogDirs(images, broker.partitions(), broker.directory(), pages));
+                new DescribeLogDirs(images, broker.partitions(), broker.directory(), pages, broker.site()));
         route(
                 61,
                 DescribeProducersRequestData.class,

@@ -1,15 +1,20 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.Peers;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.console.Site;
+import io.splashdam.broker.console.WebConsole;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.DiskSpace;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.server.wire.TaggedFields;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
@@ -31,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * <p>There is one log directory. A broker that stores its data in memory calls it {@code memory}. The journal is not
  * counted, because it does not belong to any partition.
  *
- * <p>In a cluster, a tagged field requests the state-change log instead ({@link StateChangePages}).
+ * <p>In a cluster, a tagged field requests the state-change log instead ({@link StateChangePages}). Another one
+ * carries the calls between web consoles, and requires CLUSTER_ACTION.
  *
  * <p>Requires DESCRIBE on the cluster.
  */
@@ -39,7 +45,9 @@ record DescribeLogDirs(
         Supplier<ClusterImage> images,
         Partitions partitions,
         LogDirectory directory,
-        @Nullable StateChangePages pages) implements RequestHandler<DescribeLogDirsRequestData> {
+        @Nullable StateChangePages pages,
+        Site site)
+        implements RequestHandler<DescribeLogDirsRequestData> {
     private static final String IN_MEMORY = "memory";
     // Kafka's lag is the replica's own high watermark minus its log end offset. Only a move between directories has
     // one.
@@ -50,11 +58,18 @@ record DescribeLogDirs(
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             DescribeLogDirsRequestData request, RequestContext requestContext) {
-        if (!requestContext.permissions().authorizeCluster(AclOperation.DESCRIBE)) {
+        Optional<byte[]> call = TaggedFields.find(request, Peers.CONSOLE_TAG);
+        if (!requestContext
+                .permissions()
+                .authorizeCluster(call.isPresent() ? AclOperation.CLUSTER_ACTION : AclOperation.DESCRIBE)) {
             return Futures.completed(
                     new DescribeLogDirsResponseData().setErrorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
         }
 
+        WebConsole console = site.webConsole();
+        if (call.isPresent() && console != null && images.get().isCluster()) {
+            return console.onNodeCall(call.get()).thenApply(DescribeLogDirs::ofConsole);
+        }
         var page = pages == null ? null : pages.respond(request);
         if (page != null) {
             return page;
@@ -78,6 +93,12 @@ record DescribeLogDirs(
             request.topics().forEach(wanted -> add(wanted, result));
         }
         return Futures.completed(response);
+    }
+
+    private static DescribeLogDirsResponseData ofConsole(byte[] result) {
+        var response = new DescribeLogDirsResponseData();
+        TaggedFields.add(response, Peers.CONSOLE_TAG, result);
+        return response;
     }
 
     private String name() {

@@ -1,12 +1,13 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
-import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.coordinator.routing.TransactionVerifier;
+import io.splashdam.broker.metrics.ProducerTraffic;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchCheck;
 import io.splashdam.broker.record.BatchCheckResult;
@@ -60,6 +61,7 @@ final class Produce {
     private final TransactionVerifier verifier;
     private final InstantSource clock;
     private final TopicRules rules;
+    private final ProducerTraffic traffic;
 
     /** Buffers for validation and conversion. Each event loop has its own. */
     private final ThreadLocal<ThreadBuffers> threadBuffers = ThreadLocal.withInitial(ThreadBuffers::new);
@@ -70,19 +72,14 @@ final class Produce {
         private final CompressionConversion conversion = new CompressionConversion(TopicRules.MAX_HEAP_BYTES);
     }
 
-    Produce(
-            PartitionLookup lookup,
-            AdvertisedListener listener,
-            Ring ring,
-            TransactionVerifier verifier,
-            DynamicBrokerConfig config,
-            InstantSource clock) {
+    Produce(PartitionLookup lookup, AdvertisedListener listener, Broker broker) {
         this.lookup = lookup;
         this.listener = listener;
-        this.ring = ring;
-        this.verifier = verifier;
-        this.clock = clock;
-        this.rules = new TopicRules(config);
+        this.ring = broker.ring();
+        this.verifier = broker.verifier();
+        this.clock = broker.clock();
+        this.rules = new TopicRules(broker.dynamicConfig());
+        this.traffic = broker.producerTraffic();
     }
 
     /** Validates a request and appends its batches. Takes ownership of {@code frame}, which contains the records. */
@@ -103,6 +100,7 @@ final class Produce {
                 frame.release();
                 return;
             }
+            count(requestContext.clientId(), validation.rows);
             new ProduceInFlight(
                             connection,
                             pendingResponse,
@@ -115,6 +113,16 @@ final class Produce {
                             timedRequest)
                     .start(throttleMs, requestContext.permissions().owner());
         });
+    }
+
+    private void count(String clientId, @Nullable PartitionBatches[] rows) {
+        BatchView view = new BatchView();
+        for (PartitionBatches row : rows) {
+            if (row != null) {
+                view.wrap(row.batches(), row.batches().position());
+                traffic.onReceived(clientId, row.partition().topic(), view.count());
+            }
+        }
     }
 
     private @Nullable ProducedTransaction transactionOf(

@@ -27,15 +27,23 @@ public final class RequestMetrics implements RequestListener, MetricSource {
 
     private final AtomicReferenceArray<@Nullable OfApi> byKey = new AtomicReferenceArray<>(MAX_KEYS);
 
+    private final Histogram produceTimes;
+
+    /** Creates the metrics. The durations of Produce requests are recorded in the given histogram. */
+    public RequestMetrics(Histogram produceTimes) {
+        this.produceTimes = produceTimes;
+    }
+
     private static final class OfApi {
         private final String name;
         private final Counter begun = new Counter();
         private final Counter ended = new Counter();
-        private final Histogram times = new Histogram();
+        private final Histogram times;
         private final AtomicReferenceArray<@Nullable Counter> byVersion = new AtomicReferenceArray<>(MAX_VERSIONS);
         private final Map<Short, Counter> errors = new ConcurrentHashMap<>();
 
-        OfApi(String name) {
+        OfApi(String name, Histogram times) {
+            this.times = times;
             this.name = name;
         }
 
@@ -52,7 +60,8 @@ public final class RequestMetrics implements RequestListener, MetricSource {
     private OfApi of(RequestHeader header) {
         OfApi api = byKey.get(header.apiKey());
         if (api == null) {
-            byKey.compareAndSet(header.apiKey(), null, new OfApi(header.apiName()));
+            Histogram times = header.apiKey() == PRODUCE ? produceTimes : new Histogram();
+            byKey.compareAndSet(header.apiKey(), null, new OfApi(header.apiName(), times));
             api = byKey.get(header.apiKey());
         }
         return api;

@@ -16,10 +16,13 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.Pages;
+import io.splashdam.broker.console.Request;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -30,6 +33,7 @@ public final class Console implements ConsoleFactory {
 
     private static final int PROBE_THREADS = 2;
     private static final int PAGE_THREADS = 4;
+    private static final int API_THREADS = 8;
 
     @Override
     public Server open(InetSocketAddress address, ConsoleConfig config, Pages pages) throws IOException {
@@ -45,6 +49,8 @@ public final class Console implements ConsoleFactory {
         private final ChannelGroup connections = new DefaultChannelGroup(loop.next());
         private final ExecutorService probeThreads;
         private final ExecutorService pageThreads;
+        private final ExecutorService apiThreads;
+        private final Semaphore freeBodyBytes = new Semaphore(RequestBody.MAX_TOTAL_BYTES);
         private final ConsoleConfig config;
         private final Channel acceptor;
 
@@ -53,6 +59,7 @@ public final class Console implements ConsoleFactory {
             this.config = config;
             this.probeThreads = threads("probes", PROBE_THREADS, config);
             this.pageThreads = threads("pages", PAGE_THREADS, config);
+            this.apiThreads = threads("api", API_THREADS, config);
             try {
                 this.acceptor = bind(address, pages);
                 this.port = ((InetSocketAddress) acceptor.localAddress()).getPort();
@@ -96,6 +103,11 @@ public final class Console implements ConsoleFactory {
             return bound.channel();
         }
 
+        /** Slow logins and queries must not delay the probes, and searches must not delay the metrics. */
+        private Executor threadsFor(Request request) {
+            return request.isProbe() ? probeThreads : request.isApi() ? apiThreads : pageThreads;
+        }
+
         private void accept(Channel channel, Pages pages) {
             if (connections.size() >= config.maxConnections()) {
                 channel.close();
@@ -108,7 +120,8 @@ public final class Console implements ConsoleFactory {
             channel.pipeline()
                     .addLast(new OptionalTls(pages))
                     .addLast(new HttpServerCodec(limits))
-                    .addLast(new HttpRequestHandler(pages, probeThreads, pageThreads, config.requestTimeoutMs()));
+                    .addLast(new HttpRequestHandler(
+                            pages, this::threadsFor, new RequestBody(freeBodyBytes), config.requestTimeoutMs()));
         }
 
         @Override
@@ -132,6 +145,7 @@ public final class Console implements ConsoleFactory {
         private void end() {
             probeThreads.shutdown();
             pageThreads.shutdown();
+            apiThreads.shutdown();
             connections.close().awaitUninterruptibly();
             loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
         }

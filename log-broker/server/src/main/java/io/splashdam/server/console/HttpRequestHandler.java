@@ -9,12 +9,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.ssl.SslHandler;
@@ -27,17 +29,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Handles one HTTP connection: sends one response to one request, then closes the connection. Also closes it when the
- * request timeout has passed. The request's body is ignored. Owned by the connection's event loop.
+ * request timeout has passed. Owned by the connection's event loop.
  */
 // Futures are ignored, because Netty reports failures to the pipeline.
 @SuppressWarnings("FutureReturnValueIgnored")
@@ -45,17 +49,23 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger log = LoggerFactory.getLogger(HttpRequestHandler.class);
     private static final RepeatLog errors = RepeatLog.of(HttpRequestHandler.class);
 
-    private final Pages pages;
-    private final Executor probeThreads;
-    private final Executor pageThreads;
-    private final long timeoutMs;
-    private boolean hasResponded;
+    /** A page may only load the files of this server, may not be framed, and cannot turn text into HTML. */
+    private static final String POLICY =
+            "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+                    + " require-trusted-types-for 'script'";
 
-    /** Probes have threads of their own, so that slow logins and queries do not delay them. */
-    HttpRequestHandler(Pages pages, Executor probeThreads, Executor pageThreads, long timeoutMs) {
+    private final Pages pages;
+    private final Function<Request, Executor> threads;
+    private final RequestBody body;
+    private final long timeoutMs;
+    private @Nullable HttpRequest post;
+    private boolean isComplete;
+    private boolean isWorking;
+
+    HttpRequestHandler(Pages pages, Function<Request, Executor> threads, RequestBody body, long timeoutMs) {
         this.pages = pages;
-        this.probeThreads = probeThreads;
-        this.pageThreads = pageThreads;
+        this.threads = threads;
+        this.body = body;
         this.timeoutMs = timeoutMs;
     }
 
@@ -66,18 +76,42 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (!isWorking) {
+            body.release();
+        }
+    }
+
+    @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
-        if (hasResponded || !(part instanceof HttpRequest request)) {
+        if (isComplete) {
             return;
         }
-        hasResponded = true;
-        if (request.decoderResult().isFailure()) {
-            send(context, refusal(request.decoderResult().cause()), false);
-            return;
+        if (part.decoderResult().isFailure()) {
+            isComplete = true;
+            send(context, refusal(part.decoderResult().cause()), false);
+        } else if (part instanceof HttpRequest request) {
+            if (request.method().equals(HttpMethod.POST) && request.uri().startsWith(Request.API)) {
+                post = request;
+            } else {
+                onRequest(context, request);
+            }
+        } else if (post != null && part instanceof HttpContent content) {
+            body.add(content.content());
+            if (part instanceof LastHttpContent) {
+                onRequest(context, post);
+            }
         }
+    }
+
+    private void onRequest(ChannelHandlerContext context, HttpRequest request) {
+        isComplete = true;
         boolean isHead = request.method().equals(HttpMethod.HEAD);
-        if (!isHead && !request.method().equals(HttpMethod.GET)) {
-            send(context, Page.error(Page.METHOD_NOT_ALLOWED, "Only GET and HEAD are supported"), false);
+        Page refusal = post != null || isHead || request.method().equals(HttpMethod.GET)
+                ? body.refusal()
+                : Page.error(Page.METHOD_NOT_ALLOWED, "Only GET and HEAD are supported, and POST below /api/");
+        if (refusal != null) {
+            send(context, refusal, false);
             return;
         }
         URI uri = uri(request.uri());
@@ -87,7 +121,8 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         }
         InetAddress peer = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
         boolean isTls = context.pipeline().get(SslHandler.class) != null;
-        respond(context, new Request(uri, request.headers()::get, peer, isTls), isHead);
+        ByteBuffer content = post == null ? null : ByteBuffer.wrap(body.bytes());
+        respond(context, new Request(uri, request.headers()::get, peer, isTls, content), isHead);
     }
 
     private static @Nullable URI uri(String target) {
@@ -101,21 +136,29 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
 
     private void respond(ChannelHandlerContext context, Request request, boolean isHead) {
         try {
-            (request.isProbe() ? probeThreads : pageThreads).execute(() -> {
-                if (context.channel().isOpen()) {
-                    Page page = page(request);
-                    context.executor().execute(() -> send(context, page, isHead));
+            threads.apply(request).execute(() -> {
+                Page page = context.channel().isOpen() ? page(request) : null;
+                if (!context.executor().isShuttingDown()) {
+                    context.executor().execute(() -> onCreated(context, page, isHead));
                 }
             });
+            isWorking = true;
         } catch (RejectedExecutionException full) {
             send(context, Page.error(Page.UNAVAILABLE, "Too many concurrent requests, try again"), isHead);
+        }
+    }
+
+    private void onCreated(ChannelHandlerContext context, @Nullable Page page, boolean isHead) {
+        body.release();
+        if (page != null) {
+            send(context, page, isHead);
         }
     }
 
     private Page page(Request request) {
         try {
             return pages.at(request);
-        } catch (RuntimeException | LinkageError unexpected) {
+        } catch (RuntimeException | LinkageError | VirtualMachineError unexpected) {
             errors.error("The page {} could not be created", request.uri().getRawPath(), unexpected);
             return Page.error(Page.SERVER_ERROR, "This page failed; see the log for the cause");
         }
@@ -145,7 +188,11 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
                 .set(HttpHeaderNames.CONTENT_TYPE, page.contentType())
                 .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
                 .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
+                .set("X-Content-Type-Options", "nosniff")
                 .set(HttpHeaderNames.CONNECTION, "close");
+        if (page.contentType().startsWith("text/html")) {
+            response.headers().set(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY);
+        }
         if (page.location() != null) {
             response.headers().set(HttpHeaderNames.LOCATION, page.location());
         }

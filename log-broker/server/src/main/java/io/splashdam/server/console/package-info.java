@@ -3,11 +3,11 @@
  * io.splashdam.broker.console.Pages}.
  *
  * <pre>
- *   GET ─► Console ─► one request, one response, a timeout ─► Pages
+ *   HTTP ► Console ─► one request, one response, a timeout ─► Pages
  *                     event loop                              worker threads, which may block
  * </pre>
  *
- * <p>It only reads, and does not depend on the Kafka protocol. Its state is the open connections, at most {@code
+ * <p>It does not depend on the Kafka protocol. Its state is the open connections, at most {@code
  * console.max.connections}.
  */
 @NullMarked

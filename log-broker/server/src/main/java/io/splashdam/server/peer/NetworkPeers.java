@@ -34,6 +34,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +45,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
@@ -53,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 /** Connects to other brokers at the addresses that the metadata has for them. Thread-safe. */
 public final class NetworkPeers implements Peers, Supervised {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
+    private static final short DESCRIBE_LOG_DIRS_VERSION = 3;
 
     private final int nodeId;
     private final ReplicationConfig replication;
@@ -150,6 +153,14 @@ public final class NetworkPeers implements Peers, Supervised {
         return send(brokerId, ReplicaLogMessages.request(nodeId, leaderEpochs), ReplicaLogMessages.VERSION)
                 .thenApply(response ->
                         ReplicaLogMessages.logs(leaderEpochs.keySet(), (OffsetForLeaderEpochResponseData) response));
+    }
+
+    @Override
+    public CompletableFuture<Optional<byte[]>> callConsole(int brokerId, byte[] call) {
+        var request = new DescribeLogDirsRequestData();
+        TaggedFields.add(request, CONSOLE_TAG, call);
+        return send(brokerId, request, DESCRIBE_LOG_DIRS_VERSION)
+                .thenApply(response -> TaggedFields.find(response, CONSOLE_TAG));
     }
 
     @Override

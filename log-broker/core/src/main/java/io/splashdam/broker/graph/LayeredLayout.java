@@ -1,17 +1,14 @@
-package io.splashdam.streams.picture;
+package io.splashdam.broker.graph;
 
-import io.splashdam.streams.picture.Diagram.Box;
-import io.splashdam.streams.picture.Diagram.Line;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the positions of the boxes. Boxes are assigned to layers so that all lines lead downwards. Each layer is
  * sorted to reduce crossings. Horizontal positions are chosen to keep the lines straight.
  */
-final class LayeredLayout {
+public final class LayeredLayout {
     private static final int SWEEPS = 24;
     private static final double GAP_X = 28;
     private static final double GAP_Y = 46;
@@ -22,62 +19,86 @@ final class LayeredLayout {
     private final List<Point> points = new ArrayList<>();
     private final List<List<Point>> layers = new ArrayList<>();
     private final List<Path> paths = new ArrayList<>();
+    private final int boxCount;
+
+    /** Holds the size of a box. */
+    public record Size(double width, double height) {}
+
+    /** Connects two boxes, which are given by their indexes. */
+    public record Line(int from, int to) {}
 
     /** A box with its position, or a point where a line passes a layer. */
-    static final class Point {
-        final @Nullable Box box;
-        final double width;
-        final double height;
-        final List<Point> above = new ArrayList<>();
-        final List<Point> below = new ArrayList<>();
-        int layer;
-        int order;
+    public static final class Point {
+        private final double width;
+        private final double height;
+        private final List<Point> above = new ArrayList<>();
+        private final List<Point> below = new ArrayList<>();
+        private int layer;
+        private int order;
+        private double x;
+        private double y;
 
-        /** Horizontal position of the centre. */
-        double x;
-
-        /** Vertical position of the centre. */
-        double y;
-
-        Point(@Nullable Box box, double width, double height) {
-            this.box = box;
+        private Point(double width, double height) {
             this.width = width;
             this.height = height;
+        }
+
+        /** Returns the horizontal position of the centre. */
+        public double x() {
+            return x;
+        }
+
+        /** Returns the vertical position of the centre. */
+        public double y() {
+            return y;
+        }
+
+        public double width() {
+            return width;
+        }
+
+        public double height() {
+            return height;
         }
     }
 
     /** A line between two boxes, with a point for each layer that it passes. */
-    record Path(List<Point> points) {}
+    public record Path(List<Point> points) {}
 
-    private LayeredLayout() {}
+    private LayeredLayout(int boxCount) {
+        this.boxCount = boxCount;
+    }
 
-    static LayeredLayout of(Diagram diagram) {
-        LayeredLayout layeredLayout = new LayeredLayout();
-        diagram.boxes().forEach(box -> layeredLayout.points.add(new Point(box, Svg.width(box), Svg.height(box))));
-        layeredLayout.assignLayers(diagram.lines());
-        layeredLayout.connect(diagram.lines());
+    /** Computes a layout. The lines must not form a cycle. */
+    public static LayeredLayout of(List<Size> boxes, List<Line> lines) {
+        LayeredLayout layeredLayout = new LayeredLayout(boxes.size());
+        boxes.forEach(box -> layeredLayout.points.add(new Point(box.width(), box.height())));
+        layeredLayout.assignLayers(lines);
+        layeredLayout.connect(lines);
         layeredLayout.orderLayers();
         layeredLayout.placeX();
         layeredLayout.placeY();
         return layeredLayout;
     }
 
-    List<Path> paths() {
+    /** Returns the paths in the order of the lines. */
+    public List<Path> paths() {
         return paths;
     }
 
-    List<Point> boxes() {
-        return points.stream().filter(point -> point.box != null).toList();
+    /** Returns the positions in the order of the boxes. */
+    public List<Point> boxes() {
+        return points.subList(0, boxCount);
     }
 
-    double width() {
+    public double width() {
         return points.stream()
                 .mapToDouble(point -> point.x + point.width / 2)
                 .max()
                 .orElse(0);
     }
 
-    double height() {
+    public double height() {
         return points.stream()
                 .mapToDouble(point -> point.y + point.height / 2)
                 .max()
@@ -131,7 +152,7 @@ final class LayeredLayout {
             path.add(points.get(line.from()));
             Point to = points.get(line.to());
             for (int layer = points.get(line.from()).layer + 1; layer < to.layer; layer++) {
-                Point bend = new Point(null, LINE_WIDTH, 0);
+                Point bend = new Point(LINE_WIDTH, 0);
                 bend.layer = layer;
                 points.add(bend);
                 append(bend);

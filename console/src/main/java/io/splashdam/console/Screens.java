@@ -1,0 +1,92 @@
+package io.splashdam.console;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.console.Page;
+import io.splashdam.broker.console.Request;
+import io.splashdam.broker.console.Site;
+import io.splashdam.console.connectors.ConnectorCheck;
+import io.splashdam.console.connectors.ConnectorsApi;
+import io.splashdam.console.groups.GroupsApi;
+import io.splashdam.console.groups.LagCheck;
+import io.splashdam.console.http.Assets;
+import io.splashdam.console.http.Gate;
+import io.splashdam.console.http.Refusal;
+import io.splashdam.console.http.Routes;
+import io.splashdam.console.http.User;
+import io.splashdam.console.overview.OverviewApi;
+import io.splashdam.console.report.Backlogs;
+import io.splashdam.console.report.LocalReport;
+import io.splashdam.console.report.NodeCalls;
+import io.splashdam.console.report.Reports;
+import io.splashdam.console.snapshot.Observer;
+import io.splashdam.console.streams.ApplicationCheck;
+import io.splashdam.console.streams.Stores;
+import io.splashdam.console.streams.StreamsApi;
+import io.splashdam.console.watch.Monitor;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the parts of a console and connects them. Thread-safe. */
+final class Screens implements AutoCloseable {
+    private final NodeCalls calls;
+    private final Gate gate;
+    private final Monitor monitor;
+    private final Routes routes;
+    private final Assets assets = new Assets();
+    private final List<Runnable> toClose = new ArrayList<>();
+
+    Screens(Site site, @Nullable Broker broker, NodeCalls calls) {
+        this.calls = calls;
+        gate = new Gate(site, broker);
+        Supplier<ClusterImage> image = broker == null ? () -> ClusterImage.empty("", 0) : broker::image;
+        Reports reports = new Reports(calls, new LocalReport(site, broker));
+        Observer observer = new Observer(broker == null ? positions -> Map.of() : new Backlogs(broker, calls)::read);
+        monitor = new Monitor(broker == null ? InstantSource.system() : broker.clock(), nowMs -> {
+            ClusterImage current = image.get();
+            return observer.observe(nowMs, current, reports.collect(current));
+        });
+        routes = new Routes(monitor::invalidate);
+        new OverviewApi(monitor, broker != null).addTo(routes);
+        new StreamsApi(monitor, new Stores(site, calls)).addTo(routes);
+        monitor.add(new ApplicationCheck(monitor.history()));
+        new ConnectorsApi(monitor).addTo(routes);
+        monitor.add(new ConnectorCheck());
+        if (broker != null) {
+            addScreensOf(broker);
+        }
+    }
+
+    private void addScreensOf(Broker broker) {
+        new GroupsApi(broker, monitor, calls).addTo(routes);
+        monitor.add(new LagCheck());
+    }
+
+    Page at(Request request) {
+        try {
+            User user = gate.admit(request);
+            return request.isApi()
+                    ? routes.respond(request, user)
+                    : assets.page(request.uri().getRawPath());
+        } catch (Refusal refusal) {
+            return Page.error(refusal.status(), refusal.getMessage());
+        }
+    }
+
+    NodeCalls calls() {
+        return calls;
+    }
+
+    Monitor monitor() {
+        return monitor;
+    }
+
+    @Override
+    public void close() {
+        toClose.forEach(Runnable::run);
+    }
+}

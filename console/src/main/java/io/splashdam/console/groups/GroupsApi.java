@@ -1,0 +1,174 @@
+package io.splashdam.console.groups;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.splashdam.broker.Broker;
+import io.splashdam.console.http.Call;
+import io.splashdam.console.http.Listing;
+import io.splashdam.console.http.Permission;
+import io.splashdam.console.http.Refusal;
+import io.splashdam.console.http.Routes;
+import io.splashdam.console.report.NodeCalls;
+import io.splashdam.console.snapshot.GroupState;
+import io.splashdam.console.snapshot.GroupState.Progress;
+import io.splashdam.console.snapshot.Snapshot;
+import io.splashdam.console.watch.History;
+import io.splashdam.console.watch.Monitor;
+import io.splashdam.console.watch.Series.Metric;
+import io.splashdam.console.watch.Subject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Serves the consumer groups, with the topics that the user may see. Thread-safe. */
+public final class GroupsApi {
+    private static final int MAX_MEMBERS = 100;
+
+    private final Monitor monitor;
+    private final NodeCalls.Remote<Members.Query, Members> members;
+    private final OffsetReset reset;
+
+    /** @param unknownPartitions the partitions whose lag is missing, because their leaders have not reported */
+    record Row(
+            String id,
+            String type,
+            String state,
+            boolean isApplication,
+            int coordinator,
+            List<String> topics,
+            double rate,
+            long lag,
+            long lagMs,
+            double growth,
+            long unknownPartitions,
+            boolean needsAttention) {}
+
+    record PartitionRow(@JsonUnwrapped Progress progress, String clientId) {}
+
+    /** @param assigned the number of its partitions or tasks */
+    record MemberRow(String id, String clientId, String host, int assigned) {}
+
+    record Details(
+            Row group,
+            Listing<PartitionRow> partitions,
+            int memberCount,
+            List<MemberRow> members,
+            History.Points lagHistory,
+            History.Points lagMsHistory) {}
+
+    public GroupsApi(Broker broker, Monitor monitor, NodeCalls calls) {
+        this.monitor = monitor;
+        members = calls.define("members", Members.Query.class, Members.class, query -> Members.of(broker, query));
+        reset = new OffsetReset(broker.client(), monitor);
+    }
+
+    /** Adds the routes. */
+    public void addTo(Routes routes) {
+        routes.get("groups", this::list);
+        routes.get("groups/{group}", this::details);
+        routes.query(
+                "groups/{group}/reset-plan",
+                call -> reset.plan(call.user(), currentGroup(call), call.body(OffsetReset.Target.class)));
+        routes.change(
+                "groups/{group}/reset",
+                call -> reset.execute(call.user(), currentGroup(call), call.body(OffsetReset.Moves.class)));
+    }
+
+    private Listing<Row> list(Call call) {
+        Snapshot snapshot = monitor.snapshot();
+        Stream<GroupState> visible = snapshot.groups().values().stream()
+                .filter(group -> call.user().allows(Permission.ofGroup(group.id())))
+                .map(group -> visiblePart(call, group));
+        return Listing.of(
+                        call,
+                        visible,
+                        GroupState::id,
+                        Map.of(
+                                "lag",
+                                each -> (double) each.lag(),
+                                "lagMs",
+                                each -> (double) each.lagMs(),
+                                "rate",
+                                GroupState::rate,
+                                "growth",
+                                GroupState::growth))
+                .map(group -> row(snapshot, group));
+    }
+
+    private Details details(Call call) {
+        Snapshot snapshot = monitor.snapshot();
+        GroupState group = group(call, snapshot);
+        List<Members.Member> all = group.hasMembers()
+                ? members.on(group.coordinator(), new Members.Query(group.id(), group.type()))
+                        .all()
+                : List.of();
+        Map<String, String> owners = new HashMap<>();
+        all.forEach(member -> member.assignment().forEach(partition -> owners.put(partition, member.clientId())));
+        Listing<PartitionRow> partitions = Listing.of(
+                        call,
+                        partitions(group),
+                        Progress::topic,
+                        Map.of("lag", each -> (double) each.lag(), "lagMs", each -> (double) each.lagMs()))
+                .map(each -> new PartitionRow(each, owners.getOrDefault(each.topic() + "-" + each.partition(), "")));
+        return new Details(
+                row(snapshot, group),
+                partitions,
+                all.size(),
+                all.stream()
+                        .limit(MAX_MEMBERS)
+                        .map(each -> new MemberRow(
+                                each.id(),
+                                each.clientId(),
+                                each.host().replace("/", ""),
+                                each.assignment().size()))
+                        .toList(),
+                monitor.history().of(Metric.GROUP_LAG.of(group.id())),
+                monitor.history().of(Metric.GROUP_LAG_MS.of(group.id())));
+    }
+
+    private Row row(Snapshot snapshot, GroupState group) {
+        Subject subject = Subject.ofGroup(group.id());
+        // An embedded application or sink commits offsets without joining its group.
+        String state = !group.hasMembers() && snapshot.isOfPipeline(group.id()) ? "Running" : group.state();
+        return new Row(
+                group.id(),
+                group.type(),
+                state,
+                snapshot.applications().containsKey(group.id()),
+                group.coordinator(),
+                group.readings().stream().map(GroupState.Reading::topic).toList(),
+                group.rate(),
+                group.lag(),
+                group.lagMs(),
+                group.growth(),
+                partitions(group).filter(each -> each.highWatermark() < 0).count(),
+                monitor.findings().stream()
+                        .anyMatch(finding -> finding.subject().equals(subject)));
+    }
+
+    static Stream<Progress> partitions(GroupState group) {
+        return group.readings().stream().flatMap(reading -> reading.partitions().stream());
+    }
+
+    private GroupState currentGroup(Call call) {
+        call.user().require(Permission.ofGroup(call.path("group")));
+        monitor.invalidate();
+        return group(call, monitor.snapshot());
+    }
+
+    private static GroupState group(Call call, Snapshot snapshot) {
+        String id = call.path("group");
+        call.user().require(Permission.ofGroup(id));
+        GroupState group = snapshot.groups().get(id);
+        if (group == null) {
+            throw snapshot.isComplete()
+                    ? Refusal.notFound("There is no group " + id + ".")
+                    : Refusal.unavailable("None of the nodes that respond has the group " + id + ".");
+        }
+        return visiblePart(call, group);
+    }
+
+    private static GroupState visiblePart(Call call, GroupState group) {
+        return group.withTopics(topic -> call.user().allows(Permission.ofTopic(topic)));
+    }
+}

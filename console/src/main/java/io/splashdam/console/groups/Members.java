@@ -1,0 +1,96 @@
+package io.splashdam.console.groups;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.coordinator.assignor.Assignment;
+import io.splashdam.broker.coordinator.group.GroupAdmin;
+import io.splashdam.broker.coordinator.group.GroupDescription;
+import io.splashdam.broker.coordinator.group.ListedGroup;
+import io.splashdam.broker.coordinator.group.streams.StreamsMember;
+import io.splashdam.console.http.Waiting;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** Holds the members of a group. */
+record Members(List<Member> all) {
+    /** @param assignment partitions such as {@code orders-0}, or tasks such as {@code 0_1} */
+    record Member(String id, String clientId, String host, List<String> assignment) {}
+
+    record Query(String group, String type) {}
+
+    /** Asks the coordinator in this broker. */
+    static Members of(Broker broker, Query query) {
+        GroupAdmin admin = broker.groups().admin();
+        List<String> ids = List.of(query.group());
+        Stream<Member> members = switch (query.type()) {
+            case ListedGroup.CONSUMER ->
+                only(admin.describeConsumerGroups(ids)).members().stream()
+                        .map(each -> new Member(
+                                each.memberId(),
+                                each.clientId(),
+                                each.clientHost(),
+                                partitions(broker.image(), each.assignment())));
+            case ListedGroup.STREAMS ->
+                only(admin.describeStreamsGroups(ids)).members().stream().map(each -> member(each.member()));
+            default -> {
+                GroupDescription group = only(admin.describeGroups(ids));
+                yield group.members().stream()
+                        .map(each -> new Member(
+                                each.memberId(),
+                                each.clientId(),
+                                each.clientHost(),
+                                group.protocolType().equals("consumer")
+                                        ? partitions(ByteBuffer.wrap(each.assignment()))
+                                        : List.of()));
+            }
+        };
+        return new Members(members.toList());
+    }
+
+    private static <T> T only(CompletionStage<List<T>> descriptions) {
+        return Waiting.resultOf(descriptions, "The group coordinator").get(0);
+    }
+
+    private static Member member(StreamsMember member) {
+        List<String> tasks = member.current().assigned().active().stream()
+                .map(task -> task.subtopologyId() + "_" + task.partition())
+                .toList();
+        return new Member(
+                member.memberId(),
+                member.metadata().clientId(),
+                member.metadata().clientHost(),
+                tasks);
+    }
+
+    private static List<String> partitions(ClusterImage image, Assignment assignment) {
+        return assignment.partitions().keySet().stream()
+                .map(image::topic)
+                .filter(Objects::nonNull)
+                .flatMap(topic -> assignment.of(topic.id()).stream().map(partition -> topic.name() + "-" + partition))
+                .toList();
+    }
+
+    /** Reads the beginning of a ConsumerProtocolAssignment, which is the same in all versions. A client has written it. */
+    private static List<String> partitions(ByteBuffer assignment) {
+        List<String> partitions = new ArrayList<>();
+        try {
+            assignment.getShort();
+            for (int topics = assignment.getInt(); topics > 0; topics--) {
+                byte[] name = new byte[assignment.getShort() & 0xff];
+                assignment.get(name);
+                for (int count = assignment.getInt(); count > 0 && partitions.size() < Short.MAX_VALUE; count--) {
+                    partitions.add(new String(name, StandardCharsets.UTF_8) + "-" + assignment.getInt());
+                }
+            }
+            return partitions;
+        } catch (BufferUnderflowException emptyOrInvalid) {
+            return List.of();
+        }
+    }
+}

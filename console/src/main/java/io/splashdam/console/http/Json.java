@@ -1,0 +1,139 @@
+package io.splashdam.console.http;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts records from and to JSON. Fractions are rounded to three places, and NaN becomes null. Thread-safe. */
+public final class Json {
+    private static final ObjectMapper MAPPER = JsonMapper.builder()
+            .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
+            // Another node may have a newer version.
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+            .addModule(new SimpleModule()
+                    .addSerializer(double.class, new Rounding())
+                    .addSerializer(Double.class, new Rounding()))
+            .build();
+
+    private static final ObjectReader STRICT = MAPPER.reader()
+            .with(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+            .with(
+                    DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+                    DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+                    DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    private static final class Rounding extends JsonSerializer<Double> {
+        @Override
+        public void serialize(Double value, JsonGenerator out, SerializerProvider unused) throws IOException {
+            if (!Double.isFinite(value)) {
+                out.writeNull();
+            } else if (value == value.longValue() || Math.abs(value) >= 1_000) {
+                out.writeNumber(Math.round(value));
+            } else {
+                out.writeNumber(Math.rint(value * 1_000) / 1_000);
+            }
+        }
+    }
+
+    private Json() {}
+
+    /** Returns a value as JSON. */
+    public static String write(Object value) {
+        try {
+            return MAPPER.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Reads what a console has written. */
+    public static <T> T read(String json, Class<T> type) {
+        try {
+            return MAPPER.readValue(json, type);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static <T extends Record> T readStrictly(byte[] json, Class<T> type) {
+        try {
+            T value = STRICT.readValue(json, type);
+            if (value != null) {
+                requireComponents(value);
+                return value;
+            }
+        } catch (UnrecognizedPropertyException e) {
+            throw Refusal.badRequest("The field " + e.getPropertyName() + " is unknown; expected one of "
+                    + e.getKnownPropertyIds() + ".");
+        } catch (JsonMappingException e) {
+            if (e.getCause() instanceof Refusal refusal) {
+                throw refusal;
+            }
+            String field = e.getPath().stream()
+                    .map(JsonMappingException.Reference::getFieldName)
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.joining("."));
+            if (!field.isEmpty()) {
+                throw Refusal.badRequest("The field " + field + " is missing or has an invalid value.");
+            }
+        } catch (IOException e) {
+            // The message below describes what is expected.
+        }
+        throw Refusal.badRequest("Expected a JSON object with the fields "
+                + Stream.of(type.getRecordComponents())
+                        .map(RecordComponent::getName)
+                        .toList() + ".");
+    }
+
+    private static void requireComponents(Record value) {
+        for (RecordComponent component : value.getClass().getRecordComponents()) {
+            try {
+                Method accessor = component.getAccessor();
+                accessor.setAccessible(true);
+                require(accessor.invoke(value), component.getAnnotatedType(), component.getName());
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("Expected a readable record, but got " + value.getClass(), e);
+            }
+        }
+    }
+
+    private static void require(@Nullable Object value, AnnotatedType type, String field) {
+        if (value == null && !type.isAnnotationPresent(Nullable.class)) {
+            throw Refusal.badRequest("The field " + field + " is missing or contains null.");
+        } else if (value instanceof Record nested) {
+            requireComponents(nested);
+        } else if (value != null && type instanceof AnnotatedParameterizedType generic) {
+            AnnotatedType[] arguments = generic.getAnnotatedActualTypeArguments();
+            Collection<?> elements = value instanceof Map<?, ?> map ? map.values() : (Collection<?>) value;
+            elements.forEach(element -> require(element, arguments[arguments.length - 1], field));
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.splashdam.console.http;
+
+import io.splashdam.broker.console.Page;
+
+/** Ends a request with a status code and one sentence for the user. */
+public final class Refusal extends RuntimeException {
+    private static final long serialVersionUID = 1;
+    private static final int MAX_CHARS = 1_000;
+
+    private final int status;
+
+    /** Creates a refusal with a status of HTTP. */
+    public Refusal(int status, String message) {
+        super(message.length() > MAX_CHARS ? message.substring(0, MAX_CHARS) + "…" : message, null, false, false);
+        this.status = status;
+    }
+
+    /** Returns the refusal of invalid input. */
+    public static Refusal badRequest(String message) {
+        return new Refusal(Page.BAD_REQUEST, message);
+    }
+
+    /** Returns the refusal of something that the user may not do. */
+    public static Refusal forbidden(String message) {
+        return new Refusal(Page.FORBIDDEN, message);
+    }
+
+    /** Returns the refusal of something that does not exist. */
+    public static Refusal notFound(String message) {
+        return new Refusal(Page.NOT_FOUND, message);
+    }
+
+    /** Returns the refusal of a change that does not fit the current state. */
+    public static Refusal conflict(String message) {
+        return new Refusal(Page.CONFLICT, message);
+    }
+
+    /** Returns the refusal of something that may succeed later. */
+    public static Refusal unavailable(String message) {
+        return new Refusal(Page.UNAVAILABLE, message);
+    }
+
+    public int status() {
+        return status;
+    }
+
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
+}

@@ -1,0 +1,125 @@
+package io.splashdam.console.report;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.ControlPlane;
+import io.splashdam.broker.Problem;
+import io.splashdam.broker.console.Site;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
+import io.splashdam.broker.coordinator.group.ListedGroup;
+import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
+import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
+import io.splashdam.broker.coordinator.transaction.DescribedTransaction;
+import io.splashdam.broker.coordinator.transaction.Transaction;
+import io.splashdam.broker.log.LogDamage;
+import io.splashdam.broker.log.disk.DiskSpace;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.console.http.Waiting;
+import io.splashdam.console.report.NodeReport.Group;
+import io.splashdam.console.report.NodeReport.OpenTransaction;
+import io.splashdam.console.report.NodeReport.Position;
+import io.splashdam.console.report.NodeReport.Producer;
+import io.splashdam.console.report.NodeReport.Replica;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the report of this process. Thread-safe. */
+public record LocalReport(Site site, @Nullable Broker broker) {
+    /** The requests that wait at the group coordinator at a time, so that those of clients are not displaced. */
+    private static final int GROUPS_PER_STEP = 200;
+
+    NodeReport create() {
+        if (broker == null) {
+            return NodeReport.withoutBroker(site.instanceReports(), site.connectorReports());
+        }
+        // The committed offsets are read before the high watermarks, which are then never below them.
+        List<Group> groups = groups(broker.groups());
+        ControlPlane controlPlane = broker.controlPlane();
+        return new NodeReport(
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                broker.status().problems().stream().map(Problem::reason).toList(),
+                controlPlane == null || controlPlane.isActiveController(),
+                space(broker),
+                broker.producerTraffic().latency().counts(),
+                broker.partitions().all().stream().map(LocalReport::replica).toList(),
+                groups,
+                transactions(broker),
+                broker.producerTraffic().read().entrySet().stream()
+                        .map(each -> new Producer(
+                                each.getKey().clientId(), each.getKey().topic(), each.getValue()))
+                        .toList(),
+                site.instanceReports(),
+                site.connectorReports());
+    }
+
+    private static DiskSpace space(Broker broker) {
+        try {
+            return broker.directory().disk().space();
+        } catch (IOException e) {
+            return DiskSpace.UNKNOWN;
+        }
+    }
+
+    private static Replica replica(Partition partition) {
+        LogDamage damage = partition.log().damage();
+        return new Replica(
+                partition.topic(),
+                partition.number(),
+                partition.isLeader(),
+                partition.startOffset(),
+                partition.lastStableOffset(),
+                partition.highWatermark(),
+                partition.endOffset(),
+                partition.writer().admittedRecords(),
+                partition.log().sizeBytes(),
+                damage.isSound() ? "" : damage.reason());
+    }
+
+    private static List<Group> groups(GroupCoordinator coordinator) {
+        List<ListedGroup> listed = Waiting.resultOf(
+                        coordinator.admin().listGroups(Set.of(), Set.of()), "The group coordinator")
+                .groups();
+        List<Group> groups = new ArrayList<>();
+        for (int from = 0; from < listed.size(); from += GROUPS_PER_STEP) {
+            List<ListedGroup> step = listed.subList(from, Math.min(listed.size(), from + GROUPS_PER_STEP));
+            var responses = step.stream()
+                    .map(group -> coordinator.fetchOffsets(FetchOffsetsRequest.of(group.groupId(), null)))
+                    .toList();
+            for (int i = 0; i < step.size(); i++) {
+                groups.add(group(step.get(i), Waiting.resultOf(responses.get(i), "The group coordinator")));
+            }
+        }
+        return groups;
+    }
+
+    private static Group group(ListedGroup group, FetchOffsetsResponse response) {
+        List<Position> offsets = response.offsets().stream()
+                .filter(each -> each.offset() >= 0)
+                .map(each -> new Position(each.topic(), each.partition(), each.offset()))
+                .toList();
+        return new Group(group.groupId(), group.type(), group.state(), offsets);
+    }
+
+    private static List<OpenTransaction> transactions(Broker broker) {
+        List<OpenTransaction> open = new ArrayList<>();
+        for (DescribedTransaction each : Waiting.resultOf(broker.transactions().list(), "The transaction coordinator")
+                .transactions()) {
+            Transaction state = each.transaction();
+            if (state != null && state.isPending()) {
+                open.add(new OpenTransaction(
+                        each.transactionalId(),
+                        broker.image().nodeId(),
+                        state.producerId(),
+                        state.epoch(),
+                        state.state().kafkaName(),
+                        state.startMs(),
+                        state.timeoutMs(),
+                        List.copyOf(state.partitions())));
+            }
+        }
+        return open;
+    }
+}

@@ -1,0 +1,81 @@
+package io.splashdam.console.report;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.console.ConnectorReport;
+import io.splashdam.broker.console.InstanceReport;
+import io.splashdam.broker.log.disk.DiskSpace;
+import java.util.List;
+
+/**
+ * Describes one node at one moment.
+ *
+ * @param timeMs when the counters were read. Only differences are meaningful
+ * @param produceLatency the counts of the buckets of a {@code Histogram}
+ * @param transactions those that are not complete
+ */
+public record NodeReport(
+        long timeMs,
+        List<String> problems,
+        boolean isController,
+        DiskSpace disk,
+        List<Long> produceLatency,
+        List<Replica> replicas,
+        List<Group> groups,
+        List<OpenTransaction> transactions,
+        List<Producer> producers,
+        List<InstanceReport> instances,
+        List<ConnectorReport> connectors) {
+    /**
+     * Describes a replica.
+     *
+     * @param records what it has appended as the leader, without transaction markers
+     * @param damage why it is damaged or incomplete, or empty
+     */
+    public record Replica(
+            String topic,
+            int partition,
+            boolean isLeader,
+            long startOffset,
+            long lastStableOffset,
+            long highWatermark,
+            long endOffset,
+            long records,
+            long bytes,
+            String damage) {}
+
+    /** Describes a group. Type and state have Kafka's names. */
+    public record Group(String id, String type, String state, List<Position> offsets) {}
+
+    /** Names an offset of a partition. */
+    public record Position(String topic, int partition, long offset) {}
+
+    /** Describes a transaction that is open, or whose markers are being written. */
+    public record OpenTransaction(
+            String id,
+            int coordinator,
+            long producerId,
+            short epoch,
+            String state,
+            long startMs,
+            int timeoutMs,
+            List<TopicPartition> partitions) {}
+
+    /** Counts what the producers with one client id have sent to a topic. */
+    public record Producer(String clientId, String topic, long records) {}
+
+    /** Returns the report of a process without a broker. */
+    public static NodeReport withoutBroker(List<InstanceReport> instances, List<ConnectorReport> connectors) {
+        return new NodeReport(
+                0,
+                List.of(),
+                false,
+                DiskSpace.UNKNOWN,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                instances,
+                connectors);
+    }
+}

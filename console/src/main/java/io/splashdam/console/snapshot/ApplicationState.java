@@ -1,0 +1,103 @@
+package io.splashdam.console.snapshot;
+
+import io.splashdam.broker.console.InstanceReport;
+import io.splashdam.broker.console.InstanceReport.Input;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Describes a streams application with all its instances.
+ *
+ * @param loads by the ids of the steps
+ * @param inputs from the instances, or else from the committed offsets
+ * @param growth the change of the lag per second
+ */
+public record ApplicationState(
+        String id, List<Instance> instances, Steps steps, Map<String, Load> loads, List<Input> inputs, double growth) {
+    /** The setting that names the dead letter topic. */
+    public static final String DEAD_LETTER_TOPIC = "errors.dead.letter.queue.topic.name";
+
+    private static final double BOTTLENECK_THREADS = 0.5;
+    private static final long BOTTLENECK_LAG_MS = 500;
+
+    /** Holds the report of an instance, and the node that has it. */
+    public record Instance(int node, InstanceReport report) {}
+
+    /**
+     * Describes the work of a step in all instances.
+     *
+     * @param busyThreads the average number of threads in the step
+     * @param busy that number as a fraction of the threads that could be in it
+     * @param operators the reports of its nodes
+     */
+    public record Load(double rate, double busyThreads, double busy, List<InstanceReport.Operator> operators) {
+        public double msPerRecord() {
+            return rate > 0 ? busyThreads * 1_000 / rate : Double.NaN;
+        }
+
+        /** Describes a call that has not returned, or is empty. */
+        public String stuck() {
+            return operators.stream()
+                    .map(InstanceReport.Operator::stuck)
+                    .filter(text -> !text.isEmpty())
+                    .findFirst()
+                    .orElse("");
+        }
+    }
+
+    public Load load(Step step) {
+        return Objects.requireNonNull(loads.get(step.id()));
+    }
+
+    /** Returns the state of an instance that is neither running nor a standby, if there is one. */
+    public String state() {
+        List<String> usual = List.of("RUNNING", "STANDBY", "");
+        return reports()
+                .map(InstanceReport::state)
+                .min(Comparator.comparingInt(usual::indexOf))
+                .orElse("");
+    }
+
+    public Stream<InstanceReport> reports() {
+        return instances.stream().map(Instance::report);
+    }
+
+    /** Returns the records that the application reads from outside. */
+    public double rate() {
+        return steps.all().stream()
+                .filter(Step::isInput)
+                .mapToDouble(step -> load(step).rate())
+                .sum();
+    }
+
+    public long lag() {
+        return inputs.stream().mapToLong(Input::lag).sum();
+    }
+
+    public long lagMs() {
+        return inputs.stream().mapToLong(Input::lagMs).max().orElse(0);
+    }
+
+    /** Returns the lag in a topic, or 0 for another step. */
+    public long lagMs(Step step) {
+        return inputs.stream()
+                .filter(input -> input.topic().equals(step.topic()))
+                .mapToLong(Input::lagMs)
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the step that is stuck, or that takes most of the time while records are waiting. */
+    public Optional<Step> bottleneck() {
+        return steps.all().stream()
+                .filter(step -> !load(step).stuck().isEmpty())
+                .findFirst()
+                .or(() -> steps.all().stream()
+                        .filter(step -> load(step).busyThreads() >= BOTTLENECK_THREADS && lagMs() >= BOTTLENECK_LAG_MS)
+                        .max(Comparator.comparingDouble(step -> load(step).busyThreads())));
+    }
+}

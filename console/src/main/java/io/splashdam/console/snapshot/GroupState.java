@@ -1,0 +1,52 @@
+package io.splashdam.console.snapshot;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Describes a consumer group. Type and state have Kafka's names. */
+public record GroupState(String id, String type, String state, int coordinator, List<Reading> readings) {
+    /** Describes how a group reads one topic. {@code growth} is the change of the lag per second. */
+    public record Reading(String topic, double rate, double growth, long lag, long lagMs, List<Progress> partitions) {}
+
+    /**
+     * Describes how far a group has read a partition.
+     *
+     * @param highWatermark -1 if the leader has not reported; the lag is 0 then
+     * @param lagMs for how long the next record has been waiting
+     */
+    public record Progress(String topic, int partition, long offset, long highWatermark, long lag, long lagMs) {}
+
+    public boolean hasMembers() {
+        return hasMembers(state);
+    }
+
+    static boolean hasMembers(String state) {
+        return !state.equals("Empty") && !state.equals("Dead");
+    }
+
+    public long lag() {
+        return readings.stream().mapToLong(Reading::lag).sum();
+    }
+
+    public long lagMs() {
+        return readings.stream().mapToLong(Reading::lagMs).max().orElse(0);
+    }
+
+    public double rate() {
+        return readings.stream().mapToDouble(Reading::rate).sum();
+    }
+
+    public double growth() {
+        return readings.stream().mapToDouble(Reading::growth).sum();
+    }
+
+    /** Returns this group with only some of its topics. */
+    public GroupState withTopics(Predicate<String> isIncluded) {
+        return new GroupState(
+                id,
+                type,
+                state,
+                coordinator,
+                readings.stream().filter(each -> isIncluded.test(each.topic())).toList());
+    }
+}

@@ -1,0 +1,79 @@
+package io.splashdam.console.streams;
+
+import io.splashdam.console.snapshot.ApplicationState;
+import io.splashdam.console.snapshot.Snapshot;
+import io.splashdam.console.snapshot.Step;
+import io.splashdam.console.watch.Check;
+import io.splashdam.console.watch.Finding;
+import io.splashdam.console.watch.History;
+import io.splashdam.console.watch.Lagging;
+import io.splashdam.console.watch.Subject;
+import io.splashdam.console.watch.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds applications that have failed, are stuck, or cannot keep up. Pure. */
+public record ApplicationCheck(History history) implements Check {
+    private static final long MIN_LAG_MS = 2_000;
+
+    /** A faster operator is only the bottleneck of a burst or a backlog, which {@link Lagging} judges. */
+    private static final double MIN_SLOW_MS = 0.2;
+
+    private static final double MAX_CATCH_UP_SECONDS = 30;
+
+    /** A single burst makes the lag grow for the window of the rates, but not for this time after the minimum lag. */
+    private static final long PATIENCE_MS = 1_800;
+
+    @Override
+    public List<Finding> findings(Snapshot snapshot) {
+        List<Finding> found = new ArrayList<>();
+        for (ApplicationState application : snapshot.applications().values()) {
+            failure(application)
+                    .or(() ->
+                            application.bottleneck().flatMap(step -> bottleneck(snapshot.timeMs(), application, step)))
+                    .or(() -> Lagging.check(
+                            Subject.ofApplication(application.id()),
+                            application.lag(),
+                            application.lagMs(),
+                            application.growth()))
+                    .ifPresent(found::add);
+        }
+        return found;
+    }
+
+    private static Optional<Finding> failure(ApplicationState application) {
+        return application
+                .reports()
+                .filter(report -> !report.failure().isEmpty() || report.state().equals("ERROR"))
+                .findFirst()
+                .map(report -> Finding.bad(
+                        Subject.ofApplication(application.id()),
+                        "application.failed",
+                        "An instance has failed: "
+                                + (report.failure().isEmpty()
+                                        ? "see its log on " + report.host() + "."
+                                        : report.failure())));
+    }
+
+    private Optional<Finding> bottleneck(long nowMs, ApplicationState application, Step step) {
+        ApplicationState.Load load = application.load(step);
+        boolean isStuck = !load.stuck().isEmpty();
+        boolean isOverloaded = load.msPerRecord() >= MIN_SLOW_MS
+                && application.lagMs() >= MIN_LAG_MS
+                && application.lag() + application.growth() * MAX_CATCH_UP_SECONDS > 0;
+        if (!isStuck && !isOverloaded) {
+            return Optional.empty();
+        }
+        Subject whole = Subject.ofApplication(application.id());
+        Subject subject = new Subject(
+                whole.name() + " › " + step.name(),
+                whole.link() + "?step=" + Subject.encode(step.id()),
+                whole.permission());
+        Diagnosis diagnosis = Diagnosis.of(history, nowMs, application, step);
+        String text = diagnosis.cause() + " " + Words.lag(application.lag(), application.lagMs(), application.growth());
+        Finding finding =
+                isStuck ? Finding.bad(subject, "operator.stuck", text) : Finding.slow(subject, "operator.slow", text);
+        return Optional.of(finding.since(diagnosis.sinceMs()).withPatience(PATIENCE_MS));
+    }
+}
