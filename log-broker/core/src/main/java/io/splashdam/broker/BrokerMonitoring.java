@@ -26,6 +26,7 @@ import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.Ring;
 import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.Deque;
 import java.util.function.Supplier;
