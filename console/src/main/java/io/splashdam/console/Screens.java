@@ -7,6 +7,7 @@ import io.splashdam.broker.console.Request;
 import io.splashdam.broker.console.Site;
 import io.splashdam.console.connectors.ConnectorCheck;
 import io.splashdam.console.connectors.ConnectorsApi;
+import io.splashdam.console.errors.ErrorsApi;
 import io.splashdam.console.groups.GroupsApi;
 import io.splashdam.console.groups.LagCheck;
 import io.splashdam.console.http.Assets;
@@ -14,7 +15,10 @@ import io.splashdam.console.http.Gate;
 import io.splashdam.console.http.Refusal;
 import io.splashdam.console.http.Routes;
 import io.splashdam.console.http.User;
+import io.splashdam.console.messages.MessagesApi;
+import io.splashdam.console.messages.ProduceApi;
 import io.splashdam.console.overview.OverviewApi;
+import io.splashdam.console.read.Readers;
 import io.splashdam.console.report.Backlogs;
 import io.splashdam.console.report.LocalReport;
 import io.splashdam.console.report.NodeCalls;
@@ -64,6 +68,13 @@ final class Screens implements AutoCloseable {
     private void addScreensOf(Broker broker) {
         new GroupsApi(broker, monitor, calls).addTo(routes);
         monitor.add(new LagCheck());
+        Readers readers = new Readers(broker);
+        new MessagesApi(readers, monitor).addTo(routes);
+        new ProduceApi(broker, readers).addTo(routes);
+        ErrorsApi errors = new ErrorsApi(broker, readers, monitor);
+        errors.addTo(routes);
+        monitor.add(errors);
+        toClose.add(errors::close);
     }
 
     Page at(Request request) {

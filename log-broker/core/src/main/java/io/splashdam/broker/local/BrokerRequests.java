@@ -27,8 +27,9 @@ public interface BrokerRequests {
     /** Appends one batch with {@code acks=all}. Completes with its base offset. */
     CompletableFuture<Long> produce(int brokerId, TopicPartition partition, ByteBuffer batch);
 
-    /** Reads batches below the last stable offset, without waiting for new ones. */
-    CompletableFuture<FetchedBatches> fetch(int brokerId, TopicPartition partition, long offset, int maxBytes);
+    /** Reads batches without waiting for new ones. */
+    CompletableFuture<FetchedBatches> fetch(
+            int brokerId, TopicPartition partition, long offset, int maxBytes, IsolationLevel isolation);
 
     /** Completes with the offset for a timestamp, or with -1 if there is no such record. */
     CompletableFuture<Long> listOffset(

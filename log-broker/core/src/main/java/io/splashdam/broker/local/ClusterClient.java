@@ -76,6 +76,10 @@ public final class ClusterClient implements GroupOffsets, AutoCloseable {
                                 new IOException(causeOf(failure).getMessage(), failure))));
     }
 
+    BrokerRequests requests() {
+        return requests;
+    }
+
     Map<String, String> clientSettings() {
         return requests.clientSettings();
     }
@@ -120,7 +124,9 @@ public final class ClusterClient implements GroupOffsets, AutoCloseable {
     }
 
     FetchedBatches fetch(TopicPartition partition, long offset, int maxBytes) {
-        return await(atLeader(partition, leader -> requests.fetch(leader, partition, offset, maxBytes)));
+        return await(atLeader(
+                partition,
+                leader -> requests.fetch(leader, partition, offset, maxBytes, IsolationLevel.READ_COMMITTED)));
     }
 
     long offset(TopicPartition partition, long timestampMs, IsolationLevel isolation) {

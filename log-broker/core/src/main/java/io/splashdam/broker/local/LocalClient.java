@@ -145,6 +145,11 @@ public final class LocalClient {
         return cluster == null ? Map.of() : cluster.clientSettings();
     }
 
+    /** Returns access to the brokers for callers that must not wait for a failover, or null on a single node. */
+    public @Nullable BrokerRequests requests() {
+        return cluster == null ? null : cluster.requests();
+    }
+
     /** Returns the number of partitions of the topic, or -1 if the topic does not exist. */
     public int partitionCount(String topic) {
         TopicImage found = image.get().topic(topic);

@@ -95,12 +95,14 @@ final class ClientRequests implements BrokerRequests {
     }
 
     @Override
-    public CompletableFuture<FetchedBatches> fetch(int brokerId, TopicPartition partition, long offset, int maxBytes) {
+    public CompletableFuture<FetchedBatches> fetch(
+            int brokerId, TopicPartition partition, long offset, int maxBytes, IsolationLevel isolation) {
         var position = new FetchRequestData.FetchPartition()
                 .setPartition(partition.partition())
                 .setFetchOffset(offset)
                 .setPartitionMaxBytes(maxBytes);
-        var request = new FetchRequestData().setIsolationLevel(READ_COMMITTED);
+        var request = new FetchRequestData()
+                .setIsolationLevel(isolation == IsolationLevel.READ_COMMITTED ? READ_COMMITTED : READ_UNCOMMITTED);
         request.topics()
                 .add(new FetchRequestData.FetchTopic()
                         .setTopic(partition.topic())

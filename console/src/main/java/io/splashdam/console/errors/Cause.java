@@ -1,0 +1,36 @@
+package io.splashdam.console.errors;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.UUID;
+
+/**
+ * Holds what the dead letters of a group have in common.
+ *
+ * @param topic their original topic, or empty
+ * @param obstacle why they cannot be replayed, or empty
+ */
+record Cause(String exception, String message, String topic, String obstacle) {
+    static final Cause UNKNOWN =
+            new Cause("", "No error headers", "", "The record has no header that names its original topic.");
+
+    static Cause of(Failure failure) {
+        return new Cause(failure.exception(), failure.pattern(), failure.topic(), failure.obstacle());
+    }
+
+    Cause withAnyMessage() {
+        return new Cause(exception, "Various messages", topic, obstacle);
+    }
+
+    /** Returns an id that is the same on all nodes. */
+    String id() {
+        return UUID.nameUUIDFromBytes(
+                        String.join("\n", exception, message, topic, obstacle).getBytes(UTF_8))
+                .toString();
+    }
+
+    String summary() {
+        String name = exception.substring(exception.lastIndexOf('.') + 1);
+        return name + (name.isEmpty() || message.isEmpty() ? "" : ": ") + message;
+    }
+}

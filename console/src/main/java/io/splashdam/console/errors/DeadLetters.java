@@ -1,0 +1,162 @@
+package io.splashdam.console.errors;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.console.http.Refusal;
+import io.splashdam.console.read.Readers;
+import io.splashdam.console.read.UnavailableException;
+import io.splashdam.console.snapshot.Snapshot;
+import io.splashdam.console.snapshot.TopicState;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Keeps the indexes of all dead letter topics up to date, and handles their letters. Thread-safe. */
+final class DeadLetters {
+    /** A letter takes about 70 bytes. A topic may use half of what the others leave. */
+    private static final int MAX_LETTERS = 100_000;
+
+    private static final int MAX_TOPICS = 200;
+    private static final long MAX_WAIT_MS = 3_000;
+    private static final long CATCH_UP_MS = 1_000;
+
+    private final Broker broker;
+    private final Readers readers;
+    private final Ledger ledger;
+    private final Discovery discovery;
+    private final ReentrantLock lock = new ReentrantLock(true);
+    private final Map<UUID, LetterIndex> indexes = new HashMap<>();
+
+    /** The versions of a topic and of the ledger for which its summary needs no update. */
+    private final Map<UUID, List<Long>> versions = new HashMap<>();
+
+    /** Is read without the lock. */
+    private final Map<UUID, TopicErrors> summaries = new ConcurrentHashMap<>();
+
+    private volatile String problem = "";
+
+    DeadLetters(Broker broker, Readers readers) {
+        this.broker = broker;
+        this.readers = readers;
+        ledger = new Ledger(broker, readers);
+        discovery = new Discovery(readers);
+    }
+
+    Stream<TopicErrors> summaries() {
+        return summaries.values().stream().sorted(Comparator.comparing(TopicErrors::topic));
+    }
+
+    /** Returns why topics may be missing or out of date, or an empty text. */
+    String problem() {
+        return problem.isEmpty() && discovery.pending() > 0
+                ? "The search for dead letter topics is still running."
+                : problem;
+    }
+
+    /** Reads what has changed. Discovery and indexing each take about {@code maxMs} at most. */
+    void refresh(Snapshot snapshot, long maxMs) {
+        lock.lock();
+        try {
+            List<TopicState> topics = discovery.update(snapshot, Readers.timer(maxMs));
+            Stream.of(indexes, versions, summaries)
+                    .forEach(map -> map.keySet().removeIf(id -> broker.image().topic(id) == null));
+            BooleanSupplier hasTime = Readers.timer(maxMs);
+            topics.stream().limit(MAX_TOPICS).forEach(topic -> updateIfChanged(topic, snapshot, hasTime));
+            problem = topics.size() > MAX_TOPICS
+                    ? "Only the first " + MAX_TOPICS + " dead letter topics are examined."
+                    : "";
+        } catch (UnavailableException e) {
+            problem = "The list is out of date, because " + Ledger.TOPIC + " cannot be read: " + e.reason() + ".";
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void updateIfChanged(TopicState topic, Snapshot snapshot, BooleanSupplier hasTime) {
+        List<Long> version = List.of(
+                Discovery.version(topic), Discovery.version(snapshot.topics().get(Ledger.TOPIC)));
+        if (!version.equals(versions.get(topic.image().id())) && update(topic.image(), hasTime)) {
+            versions.put(topic.image().id(), version);
+        }
+    }
+
+    /** Returns false if a further update could find more letters. */
+    private boolean update(TopicImage topic, BooleanSupplier hasTime) {
+        ledger.catchUp();
+        LetterIndex index = indexOf(topic);
+        int others = indexes.values().stream()
+                        .mapToInt(each -> each.letters().size())
+                        .sum()
+                - index.letters().size();
+        TopicErrors summary = index.update(topic, readers.open(topic), (MAX_LETTERS - others) / 2, hasTime);
+        summaries.put(topic.id(), summary);
+        return index.isUpToDate();
+    }
+
+    private LetterIndex indexOf(TopicImage topic) {
+        return indexes.computeIfAbsent(topic.id(), id -> new LetterIndex(ledger));
+    }
+
+    /**
+     * Handles selected letters in one transaction.
+     *
+     * @param replays checks the permissions for a group, and returns its replay, or nothing to dismiss the letters
+     */
+    Handled handle(TopicImage topic, Selection selection, Function<Cause, Optional<Replay>> replays) {
+        if (!tryLock()) {
+            throw Refusal.unavailable("Other dead letters are being handled, so try again.");
+        }
+        try {
+            if (!indexes.containsKey(topic.id())) {
+                throw Refusal.notFound("No dead letters have been found in this topic.");
+            }
+            boolean isUpToDate = update(topic, Readers.timer(CATCH_UP_MS));
+            LetterIndex index = indexOf(topic);
+            if (!isUpToDate) {
+                throw Refusal.unavailable("The dead letters have not been read completely, so try again.");
+            }
+            List<Letter> selected = index.select(selection);
+            return selected.isEmpty()
+                    ? Handled.withoutReplay(0)
+                    : commit(topic, selection, replays.apply(selected.get(0).cause()));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Handled commit(TopicImage topic, Selection selection, Optional<Replay> replay) {
+        ledger.create();
+        try (LedgerTransaction transaction = LedgerTransaction.open(broker.client())) {
+            // Another node may have handled letters until this transaction began.
+            ledger.catchUpTo(transaction.begin());
+            LetterIndex index = indexOf(topic);
+            index.removeHandled(topic.id());
+            List<Letter> selected = index.select(selection);
+            replay.ifPresent(each -> each.run(selected, transaction));
+            List<Letter> handled = replay.map(each ->
+                            index.letters().stream().filter(each::covers).toList())
+                    .orElse(selected);
+            ledger.entries(topic.id(), handled).forEach(entry -> transaction.append(Ledger.TOPIC, 0, entry));
+            transaction.commit();
+            return replay.map(each -> each.result(handled.size())).orElse(Handled.withoutReplay(handled.size()));
+        }
+    }
+
+    private boolean tryLock() {
+        try {
+            return lock.tryLock(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

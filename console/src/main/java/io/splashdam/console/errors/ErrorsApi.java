@@ -1,0 +1,177 @@
+package io.splashdam.console.errors;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.console.http.Call;
+import io.splashdam.console.http.Permission;
+import io.splashdam.console.http.Refusal;
+import io.splashdam.console.http.Routes;
+import io.splashdam.console.http.User;
+import io.splashdam.console.http.Waiting;
+import io.splashdam.console.read.Readers;
+import io.splashdam.console.read.UnavailableException;
+import io.splashdam.console.snapshot.ApplicationState;
+import io.splashdam.console.snapshot.GroupState;
+import io.splashdam.console.snapshot.Snapshot;
+import io.splashdam.console.watch.Check;
+import io.splashdam.console.watch.Finding;
+import io.splashdam.console.watch.Monitor;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+
+/** Serves the routes for dead letters, and reports open ones as findings. Thread-safe. */
+public final class ErrorsApi implements Check, AutoCloseable {
+    private static final RepeatLog log = RepeatLog.of(ErrorsApi.class);
+    private static final long CHECK_MS = 20;
+    private static final long REQUEST_MS = 200;
+    private static final long MAX_WAIT_MS = 1_000;
+
+    private final Broker broker;
+    private final Readers readers;
+    private final Monitor monitor;
+    private final DeadLetters letters;
+
+    /** Reads for the check, which must not wait for a disk or another node. */
+    private final ThreadPoolExecutor background =
+            new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), task -> {
+                Thread thread = new Thread(task, "splashdam-console-errors");
+                thread.setDaemon(true);
+                return thread;
+            });
+
+    private CompletableFuture<?> refresh = CompletableFuture.completedFuture(null);
+
+    record Errors(List<TopicErrors> topics, String problem) {}
+
+    /** Describes who is affected by new records in a topic. The user may not see the hidden groups. */
+    record Audience(List<String> groups, int hiddenGroups, boolean compacted) {}
+
+    public ErrorsApi(Broker broker, Readers readers, Monitor monitor) {
+        this.broker = broker;
+        this.readers = readers;
+        this.monitor = monitor;
+        letters = new DeadLetters(broker, readers);
+    }
+
+    public void addTo(Routes routes) {
+        routes.get("errors", this::list);
+        routes.get("topics/{topic}/audience", this::audience);
+        routes.change("errors/{topic}/replay", call -> handle(call, true));
+        routes.change("errors/{topic}/dismiss", call -> handle(call, false));
+    }
+
+    @Override
+    public List<Finding> findings(Snapshot snapshot) {
+        var unused = refresh(snapshot, CHECK_MS);
+        return letters.summaries()
+                .filter(topic -> topic.count() > 0)
+                .map(TopicErrors::finding)
+                .toList();
+    }
+
+    /** Starts a refresh unless one is running. Synchronized, because requests and the monitor call it. */
+    private synchronized CompletableFuture<?> refresh(Snapshot snapshot, long maxMs) {
+        if (refresh.isDone() && !background.isShutdown()) {
+            refresh = CompletableFuture.runAsync(() -> letters.refresh(snapshot, maxMs), background)
+                    .whenComplete((done, failure) -> {
+                        if (failure != null) {
+                            log.error("The console could not read the dead letters", failure);
+                        }
+                    });
+        }
+        return refresh;
+    }
+
+    private Errors list(Call call) {
+        Snapshot snapshot = monitor.snapshot();
+        // A running refresh may have an older snapshot, and less time.
+        Waiting.atMost(MAX_WAIT_MS, List.of(refresh(snapshot, 0)));
+        CompletableFuture<?> own = refresh(snapshot, REQUEST_MS);
+        Waiting.atMost(MAX_WAIT_MS, List.of(own));
+        return new Errors(
+                letters.summaries()
+                        .filter(each -> call.user().allows(AclOperation.READ, ResourceType.TOPIC, each.topic()))
+                        .toList(),
+                own.isDone() && !own.isCompletedExceptionally() ? letters.problem() : "The list may be out of date.");
+    }
+
+    private Audience audience(Call call) {
+        String topic = readers.topic(call.user(), AclOperation.WRITE, call.path("topic"))
+                .name();
+        Snapshot snapshot = monitor.snapshot();
+        List<String> all = Stream.concat(
+                        snapshot.groups().values().stream()
+                                .filter(group -> group.readings().stream()
+                                        .anyMatch(each -> each.topic().equals(topic)))
+                                .map(GroupState::id),
+                        snapshot.applications().values().stream()
+                                .filter(app -> app.inputs().stream()
+                                        .anyMatch(each -> each.topic().equals(topic)))
+                                .map(ApplicationState::id))
+                .distinct()
+                .toList();
+        List<String> visible = all.stream()
+                .filter(id -> call.user().allows(Permission.ofGroup(id)))
+                .toList();
+        return new Audience(
+                visible, all.size() - visible.size(), broker.client().isCompacted(topic));
+    }
+
+    private Handled handle(Call call, boolean isReplay) {
+        User user = call.user();
+        TopicImage topic = readers.topic(user, AclOperation.READ, call.path("topic"));
+        if (!isReplay) {
+            // A dismissal hides the letters from all users.
+            user.require(AclOperation.WRITE, ResourceType.TOPIC, topic.name());
+        }
+        Selection selection = call.body(Selection.class);
+        selection.check(topic);
+        EventLine event = EventLine.of(isReplay ? "dead_letters.replayed" : "dead_letters.dismissed")
+                .with("topic", topic.name());
+        try {
+            Handled handled = letters.handle(
+                    topic,
+                    selection,
+                    cause -> isReplay
+                            ? Optional.of(new Replay(broker, readers, topic, target(user, cause, event), selection))
+                            : Optional.empty());
+            if (handled.count() > 0) {
+                user.audit(event.with("count", handled.count()).with("edited", selection.value() != null));
+            }
+            return handled;
+        } catch (UnavailableException e) {
+            throw Refusal.unavailable("A topic cannot be read: " + e.reason() + ".");
+        } catch (KafkaException | CompletionException e) {
+            user.audit(event.with("count", "unknown"));
+            throw Refusal.unavailable("The transaction has failed, and can safely be repeated: "
+                    + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+        }
+    }
+
+    /** Also requires READ, because the comparison with a forged letter would reveal the content of a record. */
+    private TopicImage target(User user, Cause cause, EventLine event) {
+        if (!cause.obstacle().isEmpty()) {
+            throw Refusal.conflict(cause.obstacle());
+        }
+        event.with("to", cause.topic());
+        user.require(AclOperation.WRITE, ResourceType.TOPIC, cause.topic());
+        return readers.topic(user, AclOperation.READ, cause.topic());
+    }
+
+    @Override
+    public synchronized void close() {
+        background.shutdown();
+    }
+}

@@ -1,0 +1,89 @@
+package io.splashdam.console.errors;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.broker.record.RecordHeader;
+import io.splashdam.broker.record.RecordView;
+import io.splashdam.console.messages.NewRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds what the headers of a dead letter say. Anyone who can write to its topic can forge them.
+ *
+ * @param topic the topic of the record that has failed, or empty
+ * @param offset the offset of that record, or -1
+ */
+record Failure(String exception, String message, String topic, int partition, long offset) {
+    private static final String STREAMS = "__streams.errors.";
+    private static final String CONNECT = "__connect.errors.";
+    private static final String RETRY = "splashdam.retry.";
+    private static final int MAX_TEXT_BYTES = 300;
+
+    /** Matches quoted values, and words with a digit such as numbers and ids. */
+    private static final Pattern VARIABLE =
+            Pattern.compile("\"[^\"]*\"|\\B'[^']*'|(?<![\\w-])[\\w-]*\\d[\\w-]*(?:[.,:]\\d+)*");
+
+    /** Returns null if the record has no such headers. Those of retries do not count, because results have them too. */
+    static @Nullable Failure of(RecordView record) {
+        List<RecordHeader> headers = record.headerCount() > NewRecord.MAX_HEADERS ? List.of() : record.headers();
+        Map<String, String> texts = new HashMap<>();
+        String prefix = null;
+        // A record that has failed before has several sets of headers, of which the last one applies.
+        for (RecordHeader header : headers) {
+            byte[] value = header.value();
+            if (isErrorHeader(header)) {
+                prefix = header.key().startsWith(STREAMS) ? STREAMS : CONNECT;
+                texts.put(
+                        header.key(),
+                        value == null ? "" : new String(value, 0, Math.min(value.length, MAX_TEXT_BYTES), UTF_8));
+            }
+        }
+        if (prefix == null) {
+            return null;
+        }
+        boolean isStreams = prefix.equals(STREAMS);
+        return new Failure(
+                texts.getOrDefault(prefix + (isStreams ? "exception" : "exception.class.name"), "")
+                        .split(":", 2)[0],
+                texts.getOrDefault(prefix + (isStreams ? "message" : "exception.message"), ""),
+                texts.getOrDefault(prefix + "topic", ""),
+                (int) Math.min(Integer.MAX_VALUE, number(texts.getOrDefault(prefix + "partition", ""))),
+                number(texts.getOrDefault(prefix + "offset", "")));
+    }
+
+    private static long number(String text) {
+        try {
+            return Math.max(-1, Long.parseLong(text));
+        } catch (NumberFormatException e) {
+            return -1;
+        }
+    }
+
+    private static boolean isErrorHeader(RecordHeader header) {
+        return header.key().startsWith(STREAMS) || header.key().startsWith(CONNECT);
+    }
+
+    /** Returns the headers without those that the failure has added. */
+    static List<RecordHeader> withoutOwn(List<RecordHeader> headers) {
+        return headers.stream()
+                .filter(header -> !isErrorHeader(header) && !header.key().startsWith(RETRY))
+                .toList();
+    }
+
+    /** Returns the message without the parts that differ between records with the same error. */
+    String pattern() {
+        return VARIABLE.matcher(message.lines().findFirst().orElse("")).replaceAll("…");
+    }
+
+    /** Returns why the headers alone rule out a replay, or an empty text. */
+    String obstacle() {
+        if (topic.isEmpty() || partition < 0) {
+            return "The record has no original topic. It comes from a source connector, a punctuator or a state store.";
+        }
+        return offset < 0 ? "The record failed after a repartitioning in memory, so no topic has contained it." : "";
+    }
+}

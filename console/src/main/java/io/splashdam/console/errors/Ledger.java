@@ -1,0 +1,112 @@
+package io.splashdam.console.errors;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.console.messages.NewRecord;
+import io.splashdam.console.read.Outcome;
+import io.splashdam.console.read.Readers;
+import io.splashdam.console.read.TopicReader;
+import io.splashdam.console.read.UnavailableException;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the dead letters that have been replayed or dismissed. The key of a record in its topic is {@code
+ * TOPIC_ID/PARTITION/BLOCK}, and the value has one bit for each offset of that block. Committed offsets would not do,
+ * because they expire, and because letters are handled in any order.
+ */
+final class Ledger {
+    static final String TOPIC = "__console_dead_letters";
+
+    private static final int BLOCK_OFFSETS = 4_096;
+    private static final Map<String, String> SETTINGS =
+            Map.of("cleanup.policy", "compact", "durability", "fsync", "segment.bytes", "16777216");
+
+    private final Broker broker;
+    private final Readers readers;
+    private final Map<String, BitSet> blocks = new HashMap<>();
+    private @Nullable UUID ledgerId;
+    private long position;
+
+    Ledger(Broker broker, Readers readers) {
+        this.broker = broker;
+        this.readers = readers;
+    }
+
+    void create() {
+        broker.client().createTopicIfAbsent(TOPIC, 1, SETTINGS);
+    }
+
+    /** Returns the offset up to which the topic has been read. */
+    long position() {
+        return position;
+    }
+
+    /** Reads the committed changes of all nodes. */
+    void catchUp() {
+        TopicImage topic = broker.image().topic(TOPIC);
+        if (topic == null) {
+            return;
+        }
+        if (!topic.id().equals(ledgerId)) {
+            ledgerId = topic.id();
+            position = 0;
+        }
+        TopicReader reader = readers.open(topic);
+        position = reader.read(0, position, reader.stableEnd(0), (record, outcome) -> {
+            byte[] key = record.keyCopy();
+            ByteBuffer bits = record.value();
+            if (outcome == Outcome.COMMITTED
+                    && key != null
+                    && bits != null
+                    && bits.remaining() <= BLOCK_OFFSETS / Byte.SIZE) {
+                blocks.put(new String(key, UTF_8), BitSet.valueOf(bits));
+            }
+        });
+    }
+
+    /** Fails unless all changes below an offset are known. */
+    void catchUpTo(long end) {
+        catchUp();
+        if (position < end) {
+            throw new UnavailableException("an earlier transaction in " + TOPIC + " has not ended");
+        }
+    }
+
+    boolean isHandled(UUID topicId, Position letter) {
+        BitSet bits = blocks.get(key(topicId, letter));
+        return bits != null && bits.get(bit(letter));
+    }
+
+    /** Returns the records that mark letters as handled. */
+    List<NewRecord> entries(UUID topicId, List<Letter> letters) {
+        Map<String, BitSet> changed = new HashMap<>();
+        for (Letter letter : letters) {
+            changed.computeIfAbsent(key(topicId, letter.position()), key ->
+                            (BitSet) blocks.getOrDefault(key, new BitSet()).clone())
+                    .set(bit(letter.position()));
+        }
+        return changed.entrySet().stream()
+                .map(block -> new NewRecord(
+                        broker.clock().millis(),
+                        block.getKey().getBytes(UTF_8),
+                        block.getValue().toByteArray(),
+                        List.of()))
+                .toList();
+    }
+
+    private static String key(UUID topicId, Position letter) {
+        return topicId + "/" + letter.partition() + "/" + letter.offset() / BLOCK_OFFSETS;
+    }
+
+    private static int bit(Position letter) {
+        return (int) (letter.offset() % BLOCK_OFFSETS);
+    }
+}

@@ -1,0 +1,98 @@
+package io.splashdam.console.filter;
+
+import io.splashdam.broker.record.RecordView;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the conditions of a filter access to the current record. */
+final class MessageView {
+    final Part key;
+    final Part value;
+    int partition;
+    long offset;
+
+    private byte[] bytes = {};
+    private int position;
+
+    /** Represents the key or the value. */
+    final class Part {
+        private final Format format;
+        private int from;
+        private int size;
+
+        /** Null until a condition needs a field. */
+        private @Nullable Boolean isJson;
+
+        private Part(Format format) {
+            this.format = format;
+        }
+
+        private void move(int start, int length) {
+            from = start;
+            size = length;
+            isJson = null;
+        }
+
+        boolean matches(Comparison comparison) {
+            return comparison.accepts(format, bytes, from, size);
+        }
+
+        boolean hasField(JsonPath path, BytesPredicate predicate) {
+            if (size < 0) {
+                return false;
+            }
+            if (isJson == null) {
+                isJson = JsonSyntax.isValid(bytes, from, from + size);
+            }
+            return isJson && path.anyMatch(bytes, from, from + size, predicate);
+        }
+
+        boolean wasNotJson() {
+            return isJson != null && !isJson;
+        }
+    }
+
+    MessageView(Format keyFormat, Format valueFormat) {
+        key = new Part(keyFormat);
+        value = new Part(valueFormat);
+    }
+
+    void wrap(int number, RecordView record) {
+        partition = number;
+        offset = record.offset();
+        bytes = record.buffer().array();
+        key.move(record.buffer().arrayOffset() + record.keyPosition(), record.keyBytes());
+        value.move(record.buffer().arrayOffset() + record.valuePosition(), record.valueBytes());
+    }
+
+    /** Tests the headers with a name or, if it is null, the names and values of all headers. */
+    boolean hasHeader(byte @Nullable [] name, Comparison comparison) {
+        boolean isMissing = true;
+        position = value.from + Math.max(0, value.size);
+        for (int left = readVarint(); left > 0; left--) {
+            int size = readVarint();
+            if (name == null && comparison.accepts(Format.TEXT, bytes, position, size)) {
+                return true;
+            }
+            boolean isWanted = name == null || Arrays.equals(bytes, position, position + size, name, 0, name.length);
+            position += size;
+            size = readVarint();
+            if (isWanted && comparison.accepts(Format.AUTO, bytes, position, size)) {
+                return true;
+            }
+            position += Math.max(0, size);
+            isMissing &= !isWanted;
+        }
+        return isMissing && comparison.acceptsNull();
+    }
+
+    private int readVarint() {
+        int zigzag = 0;
+        int shift = 0;
+        do {
+            zigzag |= (bytes[position] & 0x7f) << shift;
+            shift += 7;
+        } while (bytes[position++] < 0);
+        return (zigzag >>> 1) ^ -(zigzag & 1);
+    }
+}

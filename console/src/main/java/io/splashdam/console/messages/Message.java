@@ -1,0 +1,58 @@
+package io.splashdam.console.messages;
+
+import io.splashdam.broker.record.RecordHeader;
+import io.splashdam.broker.record.RecordView;
+import io.splashdam.console.filter.Format;
+import io.splashdam.console.read.Outcome;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes one record in detail.
+ *
+ * @param headerCount may be greater than the number of {@code headers}
+ */
+record Message(
+        int partition,
+        long offset,
+        long timestampMs,
+        int bytes,
+        Outcome transaction,
+        @Nullable Content key,
+        @Nullable Content value,
+        List<Header> headers,
+        int headerCount) {
+    private static final int MAX_CONTENT_BYTES = 256 << 10;
+    private static final int MAX_HEADER_BYTES = 16 << 10;
+    private static final int MAX_HEADERS = 100;
+
+    record Header(String name, @Nullable Content value) {
+        static Header of(RecordHeader header) {
+            String name = header.key().length() > MAX_HEADER_BYTES
+                    ? header.key().substring(0, MAX_HEADER_BYTES) + "…"
+                    : header.key();
+            byte[] value = header.value();
+            return new Header(
+                    name, value == null ? null : Content.of(ByteBuffer.wrap(value), Format.AUTO, MAX_HEADER_BYTES));
+        }
+    }
+
+    static Message of(int partition, RecordView record, Outcome outcome, Format keyFormat, Format valueFormat) {
+        return new Message(
+                partition,
+                record.offset(),
+                record.timestampMs(),
+                record.sizeBytes(),
+                outcome,
+                Content.of(record.key(), keyFormat, MAX_CONTENT_BYTES),
+                Content.of(record.value(), valueFormat, MAX_CONTENT_BYTES),
+                record.headerCount() > NewRecord.MAX_HEADERS
+                        ? List.of()
+                        : record.headers().stream()
+                                .limit(MAX_HEADERS)
+                                .map(Header::of)
+                                .toList(),
+                record.headerCount());
+    }
+}

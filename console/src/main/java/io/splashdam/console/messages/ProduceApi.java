@@ -1,0 +1,105 @@
+package io.splashdam.console.messages;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.record.RecordHeader;
+import io.splashdam.console.http.Call;
+import io.splashdam.console.http.Refusal;
+import io.splashdam.console.http.Routes;
+import io.splashdam.console.http.User;
+import io.splashdam.console.http.Waiting;
+import io.splashdam.console.read.Readers;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the routes that write a message. Thread-safe. */
+public final class ProduceApi {
+    private final Broker broker;
+    private final Readers readers;
+
+    record Header(String name, Content.@Nullable Input value) {}
+
+    record Produce(
+            @Nullable Integer partition,
+            Content.@Nullable Input key,
+            Content.@Nullable Input value,
+            @Nullable List<Header> headers) {}
+
+    record Republish(int partition, long offset, String to) {}
+
+    record Written(String topic, int partition, long offset) {}
+
+    public ProduceApi(Broker broker, Readers readers) {
+        this.broker = broker;
+        this.readers = readers;
+    }
+
+    public void addTo(Routes routes) {
+        routes.change("topics/{topic}/produce", this::produce);
+        routes.change("topics/{topic}/republish", this::republish);
+    }
+
+    private Written produce(Call call) {
+        TopicImage topic = readers.topic(call.user(), AclOperation.WRITE, call.path("topic"));
+        Produce request = call.body(Produce.class);
+        if (request.key() == null && request.value() == null) {
+            throw Refusal.badRequest("A message requires a key or a value.");
+        }
+        List<RecordHeader> headers = Objects.requireNonNullElse(request.headers(), List.<Header>of()).stream()
+                .map(header -> new RecordHeader(header.name(), Content.Input.parse(header.value(), "header")))
+                .toList();
+        var record = new NewRecord(
+                broker.clock().millis(),
+                Content.Input.parse(request.key(), "key"),
+                Content.Input.parse(request.value(), "value"),
+                headers);
+        return write(call.user(), topic, request.partition(), record, EventLine.of("message.produced"));
+    }
+
+    /** A copy within a topic stays in its partition, because its producer may have had another partitioner. */
+    private Written republish(Call call) {
+        TopicImage from = readers.topic(call.user(), AclOperation.READ, call.path("topic"));
+        Republish request = call.body(Republish.class);
+        TopicImage to = readers.topic(call.user(), AclOperation.WRITE, request.to());
+        int partition = SearchRequest.partition(from, request.partition());
+        NewRecord original =
+                readers.find(from, partition, request.offset(), (record, outcome) -> NewRecord.copyOf(record));
+        var copy = new NewRecord(broker.clock().millis(), original.key(), original.value(), original.headers());
+        EventLine event = EventLine.of("message.republished")
+                .with("from", from.name() + "-" + partition + "@" + request.offset());
+        return write(call.user(), to, to.id().equals(from.id()) ? partition : null, copy, event);
+    }
+
+    private Written write(User user, TopicImage topic, @Nullable Integer chosen, NewRecord record, EventLine event) {
+        int partition = chosen != null ? chosen : partitionOf(record.key(), topic.partitions());
+        String obstacle = record.obstacle(broker.client(), topic, partition);
+        if (obstacle != null) {
+            throw Refusal.badRequest(obstacle);
+        }
+        if (!broker.image().partition(topic, partition).isOnline()) {
+            throw Refusal.unavailable("Partition " + partition + " of " + topic.name() + " is offline.");
+        }
+        // An append that completes after the request has timed out is audited too.
+        CompletableFuture<Written> written = broker.client()
+                .appendAsync(topic.name(), partition, record.toBatch())
+                .thenApplyAsync(offset -> {
+                    user.audit(event.with("partition", topic.name() + "-" + partition)
+                            .with("offset", offset));
+                    return new Written(topic.name(), partition, offset);
+                });
+        return Waiting.resultOf(written, "The leader");
+    }
+
+    /** Chooses a partition as Kafka's producer does. */
+    private static int partitionOf(byte @Nullable [] key, int partitions) {
+        return key == null
+                ? ThreadLocalRandom.current().nextInt(partitions)
+                : Utils.toPositive(Utils.murmur2(key)) % partitions;
+    }
+}

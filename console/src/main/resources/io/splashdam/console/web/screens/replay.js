@@ -1,0 +1,68 @@
+// Confirms and runs a replay or a dismissal. A request is `{ action, source, group }`, with `message` for a single dead letter.
+import { html, useEffect, useRef, useState } from '../lib/ui.js'
+import { post, usePoll } from '../lib/api.js'
+import { path } from '../lib/route.js'
+import { count, number, words } from '../lib/format.js'
+import { Action, Dialog, Loaded } from '../lib/parts.js'
+import { Editor, inputOf } from './produce.js'
+
+export function Confirmation({ request, onProgress, onClose }) {
+  const { action, source: { topic, topicId, ends }, group, message, unverified } = request
+  const [value, setValue] = useState(request.value)
+  const [done, setDone] = useState(0)
+  const isOpen = useRef(true)
+  const isReplay = action === 'replay'
+  const audience = usePoll(isReplay ? path`topics/${group.cause.topic}/audience` : null, {}, 5000)
+  useEffect(() => () => { isOpen.current = false }, [])
+  async function run() {
+    const selection = message ? { letter: { partition: message.partition, offset: message.offset }, value } : { ends }
+    const totals = { count: 0, written: 0, unverified: 0 }, refused = {}
+    let next
+    do {
+      const step = await post(path`errors/${topic}/${action}`, { topicId, group: group.id, unverified: unverified > 0, next, ...selection })
+      for (const name in totals) totals[name] += step[name]
+      for (const reason in step.refused) refused[reason] = (refused[reason] ?? 0) + step.refused[reason]
+      next = step.next
+      setDone(totals.count)
+      onProgress({ request: { ...request, value }, totals, refused })
+    } while (next && isOpen.current)
+  }
+  return html`<${Dialog} title="${words(action)} ${count(unverified ?? (message ? 1 : group.count), 'dead letter')}" confirm=${words(action)}
+    isDangerous=${!isReplay || unverified} isDisabled=${isReplay && !audience.data} onConfirm=${run} onClose=${onClose}>
+    ${isReplay
+      ? html`<${Loaded} poll=${audience}>${data => html`<${Consequences} topic=${group.cause.topic} unverified=${unverified} ...${data}/>`}<//>`
+      : html`<p>Dismissed records stay in <b>${topic}</b>, but disappear from this screen for all users. This cannot be undone.</p>`}
+    ${isReplay && message && !message.value?.isCut && html`
+      <${Editor} label="Value" rows="8" hasNull=${!message.value} content=${value ?? inputOf(message.value)} onChange=${setValue}/>`}
+    ${done > 0 && html`<p role="status">${number(done)} done…</p>`}
+  <//>`
+}
+
+function Consequences({ topic, unverified, groups, hiddenGroups, compacted }) {
+  const readers = [...groups, ...hiddenGroups ? [`${count(hiddenGroups, 'group')} that you may not see`] : []]
+  return html`
+    <p>Each record is appended once to its original partition of <b>${topic}</b>, with its key and headers.
+      ${unverified ? ' It gets the current time.' : ' It keeps its timestamp, so a window that has closed drops it as late.'}</p>
+    <p class="notice ${readers.length > 1 ? 'slow' : ''}">
+      ${readers.length ? html`All readers of ${topic} receive it again: <b>${readers.join(', ')}</b>.` : `No group is known to read ${topic}.`}
+    </p>
+    ${compacted && html`<p class="notice slow">The topic is compacted, so the record replaces any newer value of its key.</p>`}
+    ${unverified && html`<p class="notice slow">
+      After a retry or a join, a dead letter may hold an intermediate result. Make sure that these records are valid input for ${topic}.
+    </p>`}`
+}
+
+export function Result({ request, totals: { count: handled, written, unverified }, refused, onRequest }) {
+  const reasons = Object.entries(refused), hasRest = reasons.length > 0 || unverified > 0
+  const letters = count(handled, 'dead letter')
+  const merged = written < handled ? `, as ${count(written, 'record')} because some had the same original` : ''
+  return html`<div class="notice ${hasRest ? 'slow' : ''}" role="status">
+    ${handled > 0 && html`<p>${written ? `Replayed ${letters} to ${request.group.cause.topic}${merged}.` : `Dismissed ${letters}.`}</p>`}
+    ${handled === 0 && !hasRest && html`<p>These dead letters had already been replayed or dismissed.</p>`}
+    ${reasons.map(([reason, times]) => html`<p><b>${number(times)} not replayed.</b> ${reason}</p>`)}
+    ${unverified > 0 && html`<p>
+      <b>${number(unverified)} not replayed.</b> The original messages have been deleted, so they cannot be compared.${' '}
+      <${Action} onClick=${() => onRequest({ ...request, unverified })}>Replay anyway…<//>
+    </p>`}
+  </div>`
+}
