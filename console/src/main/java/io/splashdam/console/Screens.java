@@ -17,6 +17,9 @@ import io.splashdam.console.http.Routes;
 import io.splashdam.console.http.User;
 import io.splashdam.console.messages.MessagesApi;
 import io.splashdam.console.messages.ProduceApi;
+import io.splashdam.console.nodes.NodeCheck;
+import io.splashdam.console.nodes.NodesApi;
+import io.splashdam.console.nodes.ReassignmentApi;
 import io.splashdam.console.overview.OverviewApi;
 import io.splashdam.console.read.Readers;
 import io.splashdam.console.report.Backlogs;
@@ -27,6 +30,9 @@ import io.splashdam.console.snapshot.Observer;
 import io.splashdam.console.streams.ApplicationCheck;
 import io.splashdam.console.streams.Stores;
 import io.splashdam.console.streams.StreamsApi;
+import io.splashdam.console.topics.TopicsApi;
+import io.splashdam.console.transactions.TransactionCheck;
+import io.splashdam.console.transactions.TransactionsApi;
 import io.splashdam.console.watch.Monitor;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -75,6 +81,14 @@ final class Screens implements AutoCloseable {
         errors.addTo(routes);
         monitor.add(errors);
         toClose.add(errors::close);
+        new TopicsApi(broker, monitor).addTo(routes);
+        new TransactionsApi(broker, monitor, calls).addTo(routes);
+        monitor.add(new TransactionCheck());
+        new NodesApi(monitor, broker::config).addTo(routes);
+        monitor.add(new NodeCheck(broker::config));
+        var reassignments = new ReassignmentApi(broker.client(), monitor);
+        reassignments.addTo(routes);
+        toClose.add(reassignments::close);
     }
 
     Page at(Request request) {

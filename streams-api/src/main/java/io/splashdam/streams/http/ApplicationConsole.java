@@ -34,7 +34,8 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
     public static ApplicationConsole start(
             StreamsConfig config, LogClient log, ConsoleConfig console, List<KafkaStreams> apps) {
         HttpUsers users = AppQueries.readers(new AppSettings(config), log);
-        Site site = Site.withoutBroker(users, "READ on the group " + config.applicationId());
+        Site site = Site.withoutBroker(users, "READ on the group " + config.applicationId())
+                .asConsole();
         apps.forEach(app -> site.addApplication(new ShownApplication(app.internals())));
         Supplier<SSLEngine> tls = StateServer.requiredTls(users, ConsolePort.address(console));
         try {
