@@ -55,8 +55,13 @@ final class Cluster implements AutoCloseable {
         this.timeoutMs = timeoutMs;
         this.admin = connect.admin(timeoutMs);
         // A consumer waits for its last fetch when it is closed.
-        Map<String, Object> config = connect.clientConfig(
-                Map.of("cluster.timeout.ms", Math.max(MIN_CLUSTER_TIMEOUT_MS, timeoutMs), "fetch.max.wait.ms", 10));
+        Map<String, Object> config = connect.clientConfig(Map.of(
+                "cluster.timeout.ms",
+                Math.max(MIN_CLUSTER_TIMEOUT_MS, timeoutMs),
+                "fetch.max.wait.ms",
+                10,
+                "enable.metrics.push",
+                false));
         this.logClient = KafkaCluster.at(connect.bootstrap(), config);
         this.offsets = new TopicOffsets(admin, connect.bootstrap());
     }

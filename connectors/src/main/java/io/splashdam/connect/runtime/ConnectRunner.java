@@ -1,5 +1,6 @@
 package io.splashdam.connect.runtime;
 
+import io.splashdam.broker.console.PushedReports;
 import io.splashdam.broker.console.Site;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SourceConnector;
@@ -122,7 +123,9 @@ public final class ConnectRunner implements AutoCloseable {
                     "connector " + task.name + ": there is already a connector of this name; expected a unique name");
         }
         task.setHeld(isHeld);
-        sites.forEach(site -> leaveSites.add(site.addConnector(new ShownConnector(applicationId, task))));
+        ShownConnector shown = new ShownConnector(applicationId, task);
+        sites.forEach(site -> leaveSites.add(site.addConnector(shown)));
+        leaveSites.add(logClient.pushReports(() -> new PushedReports(List.of(), List.of(shown.report()))));
         task.start(failureListener);
     }
 

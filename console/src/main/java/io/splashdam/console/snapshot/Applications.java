@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Adds up the reports of the instances of each application. Used by one thread at a time. */
@@ -33,10 +34,12 @@ final class Applications {
                                 each.instance(),
                                 new Instance(node, each),
                                 (known, next) -> each.timeMs() > known.report().timeMs() ? next : known);
-                described.merge(
-                        each.application(),
-                        each,
-                        (known, next) -> known.topology().isEmpty() ? next : known);
+                if (!each.countsOneThread()) {
+                    described.merge(
+                            each.application(),
+                            each,
+                            (known, next) -> known.topology().isEmpty() ? next : known);
+                }
             }
         });
         Map<String, ApplicationState> all = new TreeMap<>();
@@ -50,7 +53,7 @@ final class Applications {
 
     private ApplicationState application(
             InstanceReport described,
-            List<Instance> instances,
+            List<Instance> reporters,
             Map<String, TopicState> topics,
             @Nullable GroupState group) {
         String id = described.application();
@@ -62,9 +65,22 @@ final class Applications {
                         described.topology(),
                         described.settings().getOrDefault(ApplicationState.DEAD_LETTER_TOPIC, ""));
         List<GroupState.Reading> readings = group == null ? List.of() : group.readings();
+        List<Instance> instances = reporters.stream()
+                .filter(each -> !each.report().countsOneThread())
+                .toList();
+        // The counters of only some threads of Kafka Streams would give rates that are too low.
+        boolean isComplete = reporters.size() - instances.size()
+                == instances.stream().mapToInt(each -> each.report().threads()).sum();
+        Map<Integer, Long> threads = threadsBySubTopology(instances);
         Map<String, Load> loads = new HashMap<>();
         for (Step step : steps.all()) {
-            loads.put(step.id(), load(step, instances, rateInLog(step, topics, readings)));
+            loads.put(
+                    step.id(),
+                    load(
+                            step,
+                            isComplete ? reporters : instances,
+                            threads.getOrDefault(step.subTopology(), 0L),
+                            rateInLog(step, topics, readings)));
         }
         List<Input> inputs = new ArrayList<>();
         double growth = 0;
@@ -89,6 +105,18 @@ final class Applications {
         return new ApplicationState(id, instances, steps, loads, inputs, growth);
     }
 
+    /** Returns how many threads can run each sub-topology at the same time. */
+    private static Map<Integer, Long> threadsBySubTopology(List<Instance> instances) {
+        Map<Integer, Long> threads = new HashMap<>();
+        for (Instance instance : instances) {
+            instance.report().tasks().stream()
+                    .collect(Collectors.groupingBy(InstanceReport.Task::subTopology, Collectors.counting()))
+                    .forEach((part, tasks) ->
+                            threads.merge(part, Math.min(instance.report().threads(), tasks), Long::sum));
+        }
+        return threads;
+    }
+
     /** Returns the rate of a topic as the brokers see it, for a step that the instances do not count. */
     private static double rateInLog(Step step, Map<String, TopicState> topics, List<GroupState.Reading> readings) {
         for (GroupState.Reading reading : readings) {
@@ -100,18 +128,14 @@ final class Applications {
         return topic == null ? Double.NaN : topic.rate();
     }
 
-    private Load load(Step step, List<Instance> instances, double rateInLog) {
+    private Load load(Step step, List<Instance> instances, long threads, double rateInLog) {
         List<InstanceReport.Operator> operators = new ArrayList<>();
         double rate = Double.NaN;
         double busyThreads = Double.NaN;
-        long threads = 0;
+
         for (Instance instance : instances) {
             InstanceReport report = instance.report();
-            threads += Math.min(
-                    report.threads(),
-                    report.tasks().stream()
-                            .filter(task -> task.subTopology() == step.subTopology())
-                            .count());
+
             for (InstanceReport.Node node : step.nodes()) {
                 InstanceReport.Operator operator = report.operators().get(node.name());
                 if (operator == null) {

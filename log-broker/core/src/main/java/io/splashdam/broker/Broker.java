@@ -34,6 +34,7 @@ import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.Ring;
 import io.splashdam.broker.supervision.Supervisor;
+import io.splashdam.broker.telemetry.RemoteReports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -67,6 +68,7 @@ public final class Broker implements AutoCloseable {
     private final NodeMode mode;
     private final Controller controller;
     private final Budgets budgets;
+    private final RemoteReports remoteReports;
     private final MetadataMemory metadataMemory;
     private final Topics topics;
     private final BrokerConfigChanges brokerConfigChanges;
@@ -135,6 +137,8 @@ public final class Broker implements AutoCloseable {
         startup.compareClocks(loaded, this::image, maintenance, monitoring);
         startup.startScrubber(directory, monitoring);
         startup.createNewUsers(controller, security);
+        remoteReports = new RemoteReports(() -> console() != null, budgets.reports(), groups().admin(), clock());
+        site().addRemote(remoteReports);
         mode.addMetrics(monitoring.metrics());
         monitoring.onComponentsStarted(directory, ring, groups(), transactions(), mode);
     }
@@ -369,6 +373,11 @@ public final class Broker implements AutoCloseable {
     /** Returns what the console shows. Applications and connectors in this process add themselves. */
     public Site site() {
         return monitoring.site();
+    }
+
+    /** Returns what applications in other processes have sent for the console. */
+    public RemoteReports remoteReports() {
+        return remoteReports;
     }
 
     /** Returns the HTTP listener for health checks and metrics, or null if {@code console.listener} is not set. */

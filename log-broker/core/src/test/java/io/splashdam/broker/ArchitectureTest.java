@@ -34,6 +34,7 @@ class ArchitectureTest {
     /** The layers from top to bottom. A package may depend on the packages of lower layers only. */
     private static final List<Set<String>> LAYERS = List.of(
             Set.of(""),
+            Set.of("telemetry"),
             Set.of("console"),
             Set.of("metrics", "local"),
             Set.of("controller", "coordinator.routing"),

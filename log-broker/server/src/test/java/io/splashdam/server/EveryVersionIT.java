@@ -428,7 +428,8 @@ class EveryVersionIT {
                 new ApiVersionsRequestData().setClientSoftwareName("raw").setClientSoftwareVersion("1");
         ApiVersionsResponseData answer = client.ask(request, version, ApiVersionsResponseData.class);
         assertThat(answer.errorCode()).isEqualTo((short) NONE);
-        assertThat(answer.apiKeys()).hasSize(SupportedApis.SINGLE_NODE.keys().size());
+        // The two APIs for metrics are only announced to streams applications.
+        assertThat(answer.apiKeys()).hasSize(SupportedApis.SINGLE_NODE.keys().size() - 2);
         assertThat(answer.finalizedFeatures().find("metadata.version") != null).isEqualTo(version >= 3);
     }
 

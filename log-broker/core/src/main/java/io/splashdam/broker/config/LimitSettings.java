@@ -44,6 +44,11 @@ final class LimitSettings {
             Unit.BYTES,
             "The maximum memory for topics, partitions, and the settings of topics and groups. It does not limit"
                     + " records.");
+    private static final Limit REPORTS = limit(
+            "console.reports.max.bytes",
+            3,
+            Unit.BYTES,
+            "The maximum memory for the topologies and metrics that applications in other processes send for the console.");
     private static final Limit SECURITY =
             limit("security.metadata.max.bytes", 3, Unit.BYTES, "The maximum size of all ACLs, users and quotas.");
 
@@ -74,7 +79,7 @@ final class LimitSettings {
 
     static void forEach(Consumer<Setting> action) {
         for (Limit limit :
-                List.of(TOTAL, PRODUCERS, MEMBERS, OFFSETS, TRANSACTIONS, FETCH_SESSIONS, TOPICS, SECURITY)) {
+                List.of(TOTAL, PRODUCERS, MEMBERS, OFFSETS, TRANSACTIONS, FETCH_SESSIONS, TOPICS, REPORTS, SECURITY)) {
             action.accept(limit.setting());
         }
     }
@@ -89,6 +94,8 @@ final class LimitSettings {
                 TRANSACTIONS.partOf(total, settings, machine),
                 FETCH_SESSIONS.partOf(total, settings, machine),
                 TOPICS.partOf(total, settings, machine),
+                // Reports must not take room from the state that clients need.
+                REPORTS.budget(settings, machine, listener),
                 // An administrator must be able to lock out the user who has filled the total.
                 SECURITY.budget(settings, machine, listener));
     }

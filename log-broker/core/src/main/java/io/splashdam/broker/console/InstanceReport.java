@@ -33,6 +33,14 @@ public record InstanceReport(
     /** Stands for a number that is not reported. */
     public static final long UNKNOWN = -1;
 
+    /**
+     * Returns true if this is not an instance, but only the counters of the sources and sinks in one thread of Kafka Streams. Each
+     * thread pushes them at its own times to any node, and they decrease when it loses a task.
+     */
+    public boolean countsOneThread() {
+        return state.isEmpty();
+    }
+
     /** Lists the kinds of nodes. */
     public enum Kind {
         SOURCE,

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ public final class Site {
     private final Metrics metrics;
     private final @Nullable Supplier<Health> broker;
     private final boolean isConsole;
+    private final List<ReportSource> remotes = new CopyOnWriteArrayList<>();
     private final Map<String, ApplicationPages> applications = new ConcurrentSkipListMap<>();
     private final Map<String, ConnectorComponent> connectors = new ConcurrentSkipListMap<>();
 
@@ -92,6 +95,11 @@ public final class Site {
         return add(connectors, connector);
     }
 
+    /** Adds the applications and connectors of other processes. */
+    public void addRemote(ReportSource source) {
+        remotes.add(source);
+    }
+
     private static <C extends Component> Runnable add(Map<String, C> all, C component) {
         all.put(component.name(), component);
         return () -> all.remove(component.name(), component);
@@ -133,12 +141,18 @@ public final class Site {
 
     /** Returns the reports of the applications in this process, and of those that report to its broker. May block briefly. */
     public List<InstanceReport> instanceReports() {
-        return applications.values().stream().map(ApplicationPages::report).toList();
+        return Stream.concat(
+                        applications.values().stream().map(ApplicationPages::report),
+                        remotes.stream().flatMap(remote -> remote.instanceReports().stream()))
+                .toList();
     }
 
     /** Returns the reports of connectors, like {@link #instanceReports}. */
     public List<ConnectorReport> connectorReports() {
-        return connectors.values().stream().map(ConnectorComponent::report).toList();
+        return Stream.concat(
+                        connectors.values().stream().map(ConnectorComponent::report),
+                        remotes.stream().flatMap(remote -> remote.connectorReports().stream()))
+                .toList();
     }
 
     /** Returns the metrics of the process and of all components, in the Prometheus text format. */

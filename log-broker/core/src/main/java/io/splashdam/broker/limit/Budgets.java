@@ -5,9 +5,10 @@ import java.util.List;
 /**
  * Holds the budgets of a broker. {@code producers} counts pairs of a producer and a partition; all others count bytes.
  *
- * @param total all other kinds together, except {@code security}
+ * @param total all other kinds together, except {@code reports} and {@code security}
  * @param members the groups with their members
  * @param topics the topics with their partitions, and the settings of topics and groups
+ * @param reports what applications in other processes report for the console
  * @param security the users, ACLs and quotas
  */
 public record Budgets(
@@ -18,10 +19,12 @@ public record Budgets(
         Budget transactions,
         Budget fetchSessions,
         Budget topics,
+        Budget reports,
         Budget security) {
     /** Returns budgets that refuse nothing. */
     public static Budgets unlimited() {
         return new Budgets(
+                Budget.unlimited(),
                 Budget.unlimited(),
                 Budget.unlimited(),
                 Budget.unlimited(),
@@ -34,6 +37,6 @@ public record Budgets(
 
     /** Returns all budgets. */
     public List<Budget> all() {
-        return List.of(total, producers, members, offsets, transactions, fetchSessions, topics, security);
+        return List.of(total, producers, members, offsets, transactions, fetchSessions, topics, reports, security);
     }
 }

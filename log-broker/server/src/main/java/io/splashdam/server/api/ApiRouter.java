@@ -13,6 +13,7 @@ import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.quota.ClientQuotas;
 import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.broker.telemetry.RemoteReports;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.FrameHandler;
@@ -61,6 +62,7 @@ import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
@@ -75,8 +77,10 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.message.PushTelemetryRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
@@ -107,6 +111,7 @@ public final class ApiRouter implements FrameHandler {
     private final Produce produce;
     private final Fetch fetch;
     private final SharedThreads sharedThreads;
+    private final RemoteReports reports;
 
     /**
      * Creates the classes that implement the APIs of one listener, and passes each the components that it needs.
@@ -138,6 +143,7 @@ public final class ApiRouter implements FrameHandler {
                 broker::onFollowerFetch,
                 broker.clock());
         sharedThreads = new SharedThreads(broker);
+        reports = broker.remoteReports();
         routePartitions(broker);
         routeTopics(broker);
         routeGroups(broker);
@@ -145,6 +151,7 @@ public final class ApiRouter implements FrameHandler {
         routeConfigs(broker);
         routeSecurity(broker);
         routeCluster(broker);
+        routeReports(broker);
         // Last, because it replaces the routes of a single node.
         routeToControllers(broker);
     }
@@ -204,8 +211,14 @@ public final class ApiRouter implements FrameHandler {
         route(47, OffsetDeleteRequestData.class, new OffsetDelete(images, groups));
         route(68, ConsumerGroupHeartbeatRequestData.class, new ConsumerGroupHeartbeat(groups));
         route(69, ConsumerGroupDescribeRequestData.class, new ConsumerGroupDescribe(images, admin));
-        route(88, StreamsGroupHeartbeatRequestData.class, new StreamsGroupHeartbeat(images, groups, topicCreation));
-        route(89, StreamsGroupDescribeRequestData.class, new StreamsGroupDescribe(images, admin));
+        route(
+                88,
+                StreamsGroupHeartbeatRequestData.class,
+                new StreamsGroupHeartbeat(images, groups, topicCreation, reports));
+        route(
+                89,
+                StreamsGroupDescribeRequestData.class,
+                new StreamsGroupDescribe(images, admin, reports.descriptions()));
     }
 
     private void routeTransactions(Broker broker) {
@@ -248,13 +261,25 @@ public final class ApiRouter implements FrameHandler {
 
     private void routeCluster(Broker broker) {
         Controller controller = broker.controller();
-        route(18, ApiVersionsRequestData.class, new ApiVersions(images, apis));
+        route(18, ApiVersionsRequestData.class, new ApiVersions(images, apis, reports));
         route(43, ElectLeadersRequestData.class, new ElectLeaders(images));
         route(45, ApiMessage.class, new Reassignments(images));
         route(46, ApiMessage.class, new Reassignments(images));
         route(55, DescribeQuorumRequestData.class, new DescribeQuorum(listener, images, controller, broker.clock()));
         route(57, UpdateFeaturesRequestData.class, new UpdateFeatures(images, controller));
         route(60, DescribeClusterRequestData.class, new DescribeCluster(listener, broker.clock()));
+    }
+
+    private void routeReports(Broker broker) {
+        route(
+                GetTelemetrySubscriptions.KEY,
+                GetTelemetrySubscriptionsRequestData.class,
+                new GetTelemetrySubscriptions(reports));
+        route(PushTelemetry.KEY, PushTelemetryRequestData.class, new PushTelemetry(reports));
+        route(
+                93,
+                StreamsGroupTopologyDescriptionUpdateRequestData.class,
+                new StreamsGroupTopologyDescriptionUpdate(broker.groups().admin(), reports));
     }
 
     private void routeToControllers(Broker broker) {
@@ -407,6 +432,7 @@ public final class ApiRouter implements FrameHandler {
     public void onClose(Connection connection) {
         fetch.onClose(connection);
         sharedThreads.onClose(connection);
+        reports.onClose(connection);
         ClientSession.of(connection, listener, authorizer, quotas).onClose();
     }
 

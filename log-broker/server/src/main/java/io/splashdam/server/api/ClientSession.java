@@ -60,7 +60,8 @@ final class ClientSession {
                 ? RequestThrottle.NONE
                 : new RequestThrottle(
                         type -> quotas.find(type, user, clientId), delayMs -> mute(delayMs, timer.nowNs()));
-        return new RequestContext(header.version(), clientId, host, permissions, throttle, connection.turns());
+        return new RequestContext(
+                header.version(), clientId, host, permissions, throttle, connection.turns(), connection);
     }
 
     /** Stops reading requests, so that a client gains nothing by ignoring the throttle time (KIP-219). Responses are still sent. */

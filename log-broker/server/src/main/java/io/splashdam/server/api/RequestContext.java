@@ -10,6 +10,13 @@ import io.splashdam.server.net.Turns;
  * @param clientId the client's {@code client.id}; may be empty
  * @param host the client's address in Java's format, such as {@code /127.0.0.1}
  * @param turns runs long work on the event loop without delaying other clients
+ * @param connection identifies the connection
  */
 record RequestContext(
-        short version, String clientId, String host, Permissions permissions, RequestThrottle throttle, Turns turns) {}
+        short version,
+        String clientId,
+        String host,
+        Permissions permissions,
+        RequestThrottle throttle,
+        Turns turns,
+        Object connection) {}

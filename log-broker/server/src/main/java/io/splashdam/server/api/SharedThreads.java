@@ -55,6 +55,7 @@ final class SharedThreads {
                     DESCRIBE_GROUPS,
                     CONSUMER_GROUP_DESCRIBE,
                     STREAMS_GROUP_DESCRIBE,
+                    STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
                     DELETE_GROUPS -> groups;
             case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> isLarge ? groups : null;
             case LIST_TRANSACTIONS, DESCRIBE_TRANSACTIONS -> transactions;

@@ -16,6 +16,8 @@ import io.splashdam.broker.coordinator.group.streams.StreamsGroupDescription.Des
 import io.splashdam.broker.coordinator.group.streams.StreamsMember;
 import io.splashdam.broker.coordinator.group.streams.Tasks;
 import io.splashdam.broker.coordinator.group.streams.UserEndpoint;
+import io.splashdam.broker.telemetry.TopologyDescriptions;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +35,9 @@ import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Subtopol
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TaskIds;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TaskOffset;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TopicInfo;
+import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TopologyDescription;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,13 +45,14 @@ import org.jspecify.annotations.Nullable;
  * topics, members, current and target assignments.
  *
  * <p>Version 0 is flexible. Version 1 adds the name of the assignor (KIP-1357) and the description of the processors
- * (KIP-1331). As in Kafka without a plugin for them, no description is ever stored.
+ * (KIP-1331). A broker with a console keeps it while the group has members.
  *
  * <p>Requires DESCRIBE on each group and on the topics of its topology.
  */
-record StreamsGroupDescribe(Supplier<ClusterImage> images, GroupAdmin admin)
+record StreamsGroupDescribe(Supplier<ClusterImage> images, GroupAdmin admin, TopologyDescriptions descriptions)
         implements RequestHandler<StreamsGroupDescribeRequestData> {
     private static final byte DESCRIPTION_NOT_STORED = 1;
+    private static final byte DESCRIPTION_AVAILABLE = 3;
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -74,7 +79,7 @@ record StreamsGroupDescribe(Supplier<ClusterImage> images, GroupAdmin admin)
                 .setErrorMessage(message);
     }
 
-    private static DescribedGroup describe(
+    private DescribedGroup describe(
             StreamsGroupDescription group, StreamsGroupDescribeRequestData request, Permissions permissions) {
         if (!group.error().isNone()) {
             return failed(group.groupId(), group.error(), group.message());
@@ -101,9 +106,17 @@ record StreamsGroupDescribe(Supplier<ClusterImage> images, GroupAdmin admin)
         if (request.includeAuthorizedOperations()) {
             described.setAuthorizedOperations(AuthorizedOperations.ofGroup(permissions, group.groupId()));
         }
-        return request.includeTopologyDescription()
-                ? described.setTopologyDescriptionStatus(DESCRIPTION_NOT_STORED)
-                : described;
+        return request.includeTopologyDescription() ? withDescription(described) : described;
+    }
+
+    private DescribedGroup withDescription(DescribedGroup group) {
+        ByteBuffer encoded = group.members().isEmpty() ? null : descriptions.encoded(group.groupId());
+        if (encoded == null) {
+            return group.setTopologyDescriptionStatus(DESCRIPTION_NOT_STORED);
+        }
+        // The structure has the same fields as that in the member's request.
+        return group.setTopologyDescriptionStatus(DESCRIPTION_AVAILABLE)
+                .setTopologyDescription(new TopologyDescription(new ByteBufferAccessor(encoded), (short) 1));
     }
 
     private static StreamsGroupDescribeResponseData.Topology toWire(GroupTopology topology) {

@@ -10,6 +10,7 @@ import io.splashdam.broker.coordinator.group.consumer.GroupError;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
 import io.splashdam.broker.coordinator.group.streams.StreamsStatus;
+import io.splashdam.broker.telemetry.RemoteReports;
 import io.splashdam.server.wire.Feature;
 import java.util.List;
 import java.util.Set;
@@ -25,12 +26,16 @@ import org.jspecify.annotations.Nullable;
  * stay in it and leave it (KIP-1071). The broker creates the internal topics that are missing.
  *
  * <p>Version 0 is flexible. Version 1 adds the status MISSING_CLIENT_TAGS and lets the broker ask for a description of the
- * topology (KIP-1331). Like Kafka without a plugin for descriptions, this broker never asks.
+ * topology (KIP-1331). Only a broker with a console asks.
  *
  * <p>Requires READ on the group and DESCRIBE on the topics of the topology. Internal topics are only created with CREATE
  * on each of them or on the cluster.
  */
-record StreamsGroupHeartbeat(Supplier<ClusterImage> images, GroupCoordinator groups, StreamsTopicCreation topicCreation)
+record StreamsGroupHeartbeat(
+        Supplier<ClusterImage> images,
+        GroupCoordinator groups,
+        StreamsTopicCreation topicCreation,
+        RemoteReports reports)
         implements RequestHandler<StreamsGroupHeartbeatRequestData> {
     /** The error of a cluster that was created without the streams protocol, or in which it was disabled. */
     static final GroupError DISABLED = new GroupError(
@@ -58,6 +63,13 @@ record StreamsGroupHeartbeat(Supplier<ClusterImage> images, GroupCoordinator gro
                 .thenCompose(response -> {
                     StreamsGroupHeartbeatResponseData wire =
                             StreamsHeartbeatMessages.toWire(response, requestContext.version());
+                    if (requestContext.version() > 0
+                            && response.error().isNone()
+                            && !request.isLeaving()
+                            && reports.isEnabled()) {
+                        wire.setTopologyDescriptionRequired(
+                                reports.descriptions().onHeartbeat(request.groupId(), request.isJoining()));
+                    }
                     return response.missingTopics().isEmpty()
                             ? Futures.completed(wire)
                             : topicCreation

@@ -34,6 +34,7 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
@@ -50,11 +51,13 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.PushTelemetryRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
@@ -124,12 +127,15 @@ enum KafkaApi {
     LIST_TRANSACTIONS(66, 0, 2, 0),
     CONSUMER_GROUP_HEARTBEAT(68, 0, 1, 0),
     CONSUMER_GROUP_DESCRIBE(69, 0, 1, 0),
+    GET_TELEMETRY_SUBSCRIPTIONS(71, 0, 0, 0),
+    PUSH_TELEMETRY(72, 0, 0, 0),
     LIST_CONFIG_RESOURCES(74, 0, 1, 0),
     DESCRIBE_TOPIC_PARTITIONS(75, 0, 0, 0),
     ADD_RAFT_VOTER(80, 0, 1, 0),
     REMOVE_RAFT_VOTER(81, 0, 0, 0),
     STREAMS_GROUP_HEARTBEAT(88, 0, 1, 0),
     STREAMS_GROUP_DESCRIBE(89, 0, 1, 0),
+    STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE(93, 0, 0, 0),
     UNREGISTER_CONTROLLER(94, 0, 0, 0);
 
     private static final KafkaApi[] BY_KEY = new KafkaApi[128];
@@ -264,6 +270,9 @@ enum KafkaApi {
             case CONSUMER_GROUP_DESCRIBE -> new ConsumerGroupDescribeRequestData();
             case STREAMS_GROUP_HEARTBEAT -> new StreamsGroupHeartbeatRequestData();
             case STREAMS_GROUP_DESCRIBE -> new StreamsGroupDescribeRequestData();
+            case STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE -> new StreamsGroupTopologyDescriptionUpdateRequestData();
+            case GET_TELEMETRY_SUBSCRIPTIONS -> new GetTelemetrySubscriptionsRequestData();
+            case PUSH_TELEMETRY -> new PushTelemetryRequestData();
             case LIST_CONFIG_RESOURCES -> new ListConfigResourcesRequestData();
             case DESCRIBE_TOPIC_PARTITIONS -> new DescribeTopicPartitionsRequestData();
             case ALTER_PARTITION_REASSIGNMENTS -> new AlterPartitionReassignmentsRequestData();

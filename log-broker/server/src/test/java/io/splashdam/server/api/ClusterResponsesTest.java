@@ -83,7 +83,9 @@ class ClusterResponsesTest {
             ApiMessageType api = ApiMessageType.fromApiKey((short) key);
             for (short version = 0; version <= api.highestSupportedVersion(false); version++) {
                 ApiMessage response = forwarded
-                        .handle(requestOf(api), new RequestContext(version, "", "", all, RequestThrottle.NONE, null))
+                        .handle(
+                                requestOf(api),
+                                new RequestContext(version, "", "", all, RequestThrottle.NONE, null, ""))
                         .toCompletableFuture()
                         .join();
 

@@ -27,7 +27,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the reports of a started instance. Thread-safe. It takes no lock that a function of the application may hold. */
+/** Creates the reports of an instance. Thread-safe. It takes no lock that a function of the application may hold. */
 public final class InstanceReporter {
     private static final long END_OFFSETS_TIMEOUT_MS = 100;
 
@@ -75,7 +75,8 @@ public final class InstanceReporter {
 
     /** The topology changes when a pattern matches other topics. */
     private List<Node> nodes() {
-        ProcessorTopology topology = app.started().topology();
+        AppThreads threads = app.threads();
+        ProcessorTopology topology = threads == null ? app.topology() : threads.topology();
         ReportedNodes known = reported;
         if (known == null || !known.topology().equals(topology)) {
             known = ReportedNodes.of(topology, context.applicationId());
@@ -100,7 +101,9 @@ public final class InstanceReporter {
     private Map<String, Operator> operators(List<Node> nodes) {
         Map<String, Totals> totals = meter.totals();
         Map<String, Map<String, Long>> dropped = dropped();
-        Map<String, Map<String, Integer>> frames = app.started().frames().recent(System.nanoTime());
+        AppThreads threads = app.threads();
+        Map<String, Map<String, Integer>> frames =
+                threads == null ? Map.of() : threads.frames().recent(System.nanoTime());
         Map<String, String> stuck = new HashMap<>();
         app.stuckFunctions().suspected().forEach(call -> stuck.putIfAbsent(call.operator(), call.text()));
         Map<String, Operator> operators = new HashMap<>();

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.broker.console.PushedReports;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
@@ -72,6 +73,7 @@ public final class Lifecycle {
 
     private Runnable leaveHost = () -> {};
     private Runnable leaveConsole = () -> {};
+    private Runnable endReports = () -> {};
     private boolean isClosed;
     private int starting;
     private int alive;
@@ -221,6 +223,7 @@ public final class Lifecycle {
     }
 
     private void release(AppThreads ended) {
+        endReports.run();
         ended.releaseResources();
         context.logClient().close();
         leaveHost.run();
@@ -250,6 +253,8 @@ public final class Lifecycle {
         starting = started().count();
         alive = starting;
         started().start(isPaused);
+        InstanceReporter reporter = new InstanceReporter(this);
+        endReports = context.logClient().pushReports(() -> new PushedReports(List.of(reporter.report()), List.of()));
     }
 
     /** Applications for Kafka Streams query global stores as soon as {@code start()} has returned. */
@@ -578,6 +583,12 @@ public final class Lifecycle {
             throw new IllegalStateException("Expected an application that has been started, but it is " + state());
         }
         return running;
+    }
+
+    /** Returns the threads, or null before the start. */
+    @Nullable
+    AppThreads threads() {
+        return threads;
     }
 
     /** Returns the number of stream threads that have not ended. */

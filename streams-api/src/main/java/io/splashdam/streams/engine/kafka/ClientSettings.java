@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -44,6 +45,8 @@ record ClientSettings(
     static final Set<String> IGNORED = Set.of("consumer.bootstrap.servers", "producer.bootstrap.servers");
 
     private static final int DEFAULT_MAX_REQUEST_BYTES = 1_048_576;
+    private static final String METRICS_PUSH = AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG;
+    private static final AtomicInteger ADMIN_NUMBERS = new AtomicInteger();
     private static final String REPLICATION = "replication.factor";
     private static final long DEFAULT_TIMEOUT_MS = 60_000;
 
@@ -109,6 +112,25 @@ record ClientSettings(
         addConnectionDefaults(all, 0);
         long requestMs = number(all, AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 0);
         all.putIfAbsent(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, int32(Math.max(timeoutMs, requestMs)));
+        return all;
+    }
+
+    /** Returns true if the Admin client may push the reports for the console of the brokers. */
+    boolean pushesReports() {
+        return ClientVersion.IS_CURRENT
+                && Boolean.parseBoolean(given("admin.")
+                        .getOrDefault(METRICS_PUSH, true)
+                        .toString()
+                        .trim());
+    }
+
+    /** Returns the settings of an Admin client that pushes reports. Brokers recognize it by its id. */
+    Map<String, Object> reportingAdmin() {
+        Map<String, Object> all = admin();
+        all.put(METRICS_PUSH, true);
+        all.compute(
+                AdminClientConfig.CLIENT_ID_CONFIG,
+                (key, id) -> id == null ? "splashdam-admin-" + ADMIN_NUMBERS.incrementAndGet() : id + "-admin");
         return all;
     }
 

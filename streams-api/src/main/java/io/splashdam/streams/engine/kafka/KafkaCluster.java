@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.kafka;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.console.PushedReports;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.GroupProtocol;
 import io.splashdam.streams.engine.runtime.Election;
@@ -83,7 +84,7 @@ public final class KafkaCluster implements LogClient {
         this.host = host;
         this.electionTopic = electionTopic;
         this.settings = settings;
-        this.admin = new SharedAdminClient(settings);
+        this.admin = new SharedAdminClient(settings, host == null);
     }
 
     /**
@@ -159,6 +160,11 @@ public final class KafkaCluster implements LogClient {
     @Override
     public @Nullable HostBroker host() {
         return host;
+    }
+
+    @Override
+    public Runnable pushReports(Supplier<PushedReports> source) {
+        return admin.pushReports(source);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.console.PushedReports;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
@@ -43,18 +45,33 @@ final class SharedAdminClient {
     /** The requests of other threads fail when their client is discarded, and have to be repeated. */
     private final Set<Admin> discarded = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
+    /** Null if the client pushes no reports. */
+    private final @Nullable ReportPusher pusher;
+
     private @Nullable Admin open;
     private int users;
 
-    SharedAdminClient(ClientSettings settings) {
+    /** @param isRemote false in the process of a broker, whose console reads the reports directly */
+    SharedAdminClient(ClientSettings settings, boolean isRemote) {
         this.settings = settings;
+        this.pusher = isRemote && settings.pushesReports() ? new ReportPusher(this::replace) : null;
+    }
+
+    /** Implements {@link KafkaCluster#pushReports}. */
+    Runnable pushReports(Supplier<PushedReports> source) {
+        return pusher == null ? () -> {} : pusher.add(source);
+    }
+
+    private synchronized void replace(Admin stalled) {
+        discard(stalled);
+        client();
     }
 
     private synchronized Admin client() {
         Admin client = open;
         if (client == null) {
             try {
-                client = settings.clients().admin(settings.admin());
+                client = settings.clients().admin(pusher == null ? settings.admin() : settings.reportingAdmin());
             } catch (KafkaException e) {
                 throw new LogAccessFailure(
                         "Kafka at " + settings.bootstrap() + " cannot be used: "
@@ -62,6 +79,9 @@ final class SharedAdminClient {
                         e);
             }
             open = client;
+            if (pusher != null) {
+                pusher.onOpened(client);
+            }
         }
         return client;
     }

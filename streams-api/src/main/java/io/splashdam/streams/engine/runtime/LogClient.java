@@ -2,12 +2,14 @@ package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.console.PushedReports;
 import io.splashdam.state.changelog.ChangelogReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -251,6 +253,11 @@ public interface LogClient {
      * refuse it. The {@link #presenceGroup} has a member until the returned action is run.
      */
     default Runnable showPresence(String work) {
+        return () -> {};
+    }
+
+    /** Sends reports to the console of brokers in other processes, if they have one, until the returned action is run. */
+    default Runnable pushReports(Supplier<PushedReports> source) {
         return () -> {};
     }
 

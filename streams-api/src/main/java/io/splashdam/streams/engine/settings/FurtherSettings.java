@@ -50,7 +50,8 @@ final class FurtherSettings extends SettingTable {
         define("connections.max.idle.ms", Type.LONG, 540000L)
                 .means("A client closes a connection that it has not used for this time.");
         define("enable.metrics.push", Type.BOOLEAN, true)
-                .means("Lets the clients send their metrics to brokers that request them.");
+                .means(
+                        "Lets the clients send their metrics to brokers that request them, and the reports for the console of Splashdam.");
         define("metadata.cluster.check.enable", Type.BOOLEAN, true)
                 .means("Lets the clients check that a broker belongs to their cluster.");
         define("metadata.recovery.rebootstrap.trigger.ms", Type.LONG, 300000L, atLeast(0))

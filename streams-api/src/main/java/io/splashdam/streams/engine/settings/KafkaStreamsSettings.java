@@ -167,6 +167,6 @@ final class KafkaStreamsSettings extends SettingTable {
 
         in(Scope.NONE);
         define("topology.description.push.enabled", Type.BOOLEAN, true)
-                .means("Topologies are not sent to the brokers.");
+                .means("The topology is part of the reports, which enable.metrics.push controls.");
     }
 }

@@ -8,7 +8,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.junit.jupiter.api.Test;
 
 class SharedAdminClientTest {
-    private final SharedAdminClient calls = new SharedAdminClient(ClientSettings.of("127.0.0.1:1", Map.of()));
+    private final SharedAdminClient calls = new SharedAdminClient(ClientSettings.of("127.0.0.1:1", Map.of()), false);
 
     @Test
     void staysOpenUntilAllWhoUseItHaveClosedIt() {

@@ -55,7 +55,9 @@ class EveryApiAuthorizesIT {
         List<AccessCase> cases = new ArrayList<>();
         for (short key : SupportedApis.SINGLE_NODE.keys()) {
             for (short version : ApiKeys.forId(key).allVersions()) {
-                if (SupportedApis.SINGLE_NODE.isSupported(key, version)) {
+                // The APIs for metrics have no error for a missing permission. ClientReportsTest checks them.
+                if (SupportedApis.SINGLE_NODE.isSupported(key, version)
+                        && !ApiKeys.forId(key).name.contains("Telemetry")) {
                     cases.addAll(AccessCase.of(ApiKeys.forId(key), version));
                 }
             }

@@ -1,0 +1,66 @@
+package io.splashdam.broker.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.console.InstanceReport.Input;
+import io.splashdam.broker.console.InstanceReport.Kind;
+import io.splashdam.broker.console.InstanceReport.Node;
+import io.splashdam.broker.console.InstanceReport.Operator;
+import io.splashdam.broker.console.InstanceReport.Store;
+import io.splashdam.broker.console.InstanceReport.Task;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PushedReportsTest {
+    private static final PushedReports REPORTS = new PushedReports(
+            List.of(new InstanceReport(
+                    "app",
+                    "1",
+                    "höst",
+                    "library",
+                    "RUNNING",
+                    Long.MAX_VALUE,
+                    2,
+                    Map.of("exchange", "local"),
+                    "",
+                    List.of(new Node(
+                            "out",
+                            Kind.SINK,
+                            3,
+                            List.of("in"),
+                            List.of("topic"),
+                            List.of("store"),
+                            "to",
+                            "App.java:1")),
+                    Map.of("out", new Operator(4, 5, -1, Map.of("late", 6L), Map.of("frame", 7), "stuck")),
+                    List.of(new Input("topic", 8, 9, 10)),
+                    List.of(new Task("0_0", 0, 11, List.of(new Store("store", 12, 13)))))),
+            List.of(new ConnectorReport(
+                    "pipeline",
+                    "name",
+                    "host",
+                    true,
+                    "file",
+                    List.of("topic"),
+                    "group",
+                    "errors",
+                    "FAILED",
+                    1,
+                    2,
+                    3,
+                    4,
+                    "line 5",
+                    List.of(),
+                    "error")));
+
+    @Test
+    void decodedReportsEqualTheEncodedOnes() {
+        assertThat(PushedReports.decode(REPORTS.encode())).isEqualTo(REPORTS);
+    }
+
+    @Test
+    void anotherEncodingRequiresAnotherTag() {
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports1 1506129521");
+    }
+}
