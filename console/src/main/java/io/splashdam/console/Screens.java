@@ -55,7 +55,8 @@ final class Screens implements AutoCloseable {
         gate = new Gate(site, broker);
         Supplier<ClusterImage> image = broker == null ? () -> ClusterImage.empty("", 0) : broker::image;
         Reports reports = new Reports(calls, new LocalReport(site, broker));
-        Observer observer = new Observer(broker == null ? positions -> Map.of() : new Backlogs(broker, calls)::read);
+        Observer observer = new Observer(
+                broker == null ? positions -> Map.of() : new Backlogs(broker.client(), calls.threads())::read);
         monitor = new Monitor(broker == null ? InstantSource.system() : broker.clock(), nowMs -> {
             ClusterImage current = image.get();
             return observer.observe(nowMs, current, reports.collect(current));
@@ -72,8 +73,9 @@ final class Screens implements AutoCloseable {
     }
 
     private void addScreensOf(Broker broker) {
-        new GroupsApi(broker, monitor, calls).addTo(routes);
-        monitor.add(new LagCheck());
+        GroupsApi groups = new GroupsApi(broker, monitor, calls);
+        groups.addTo(routes);
+        monitor.add(new LagCheck(groups::assignedTopics));
         Readers readers = new Readers(broker);
         new MessagesApi(readers, monitor).addTo(routes);
         new ProduceApi(broker, readers).addTo(routes);

@@ -27,7 +27,7 @@ public final class Layouts {
     public record Spot(int x, int y) {}
 
     /** Holds the centres of the boxes, and for each edge the centres and the points between them. */
-    public record Layout(int width, int height, Map<String, Spot> boxes, Map<Edge, List<Spot>> paths) {
+    public record Layout(int height, Map<String, Spot> boxes, Map<Edge, List<Spot>> paths) {
         public Spot of(String box) {
             return Objects.requireNonNull(boxes.get(box));
         }
@@ -78,7 +78,7 @@ public final class Layouts {
             }
             paths.put(edges.get(i), path);
         }
-        return new Layout((int) turned.height(), (int) turned.width(), spots, paths);
+        return new Layout((int) turned.width(), spots, paths);
     }
 
     /** Searches depth first. Only an edge that closes a cycle leads to a box that is finished later. */

@@ -7,6 +7,7 @@ import io.splashdam.console.http.Listing;
 import io.splashdam.console.http.Permission;
 import io.splashdam.console.http.Refusal;
 import io.splashdam.console.http.Routes;
+import io.splashdam.console.http.Waiting;
 import io.splashdam.console.report.NodeCalls;
 import io.splashdam.console.snapshot.GroupState;
 import io.splashdam.console.snapshot.GroupState.Progress;
@@ -18,6 +19,9 @@ import io.splashdam.console.watch.Subject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Serves the consumer groups, with the topics that the user may see. Thread-safe. */
@@ -74,6 +78,23 @@ public final class GroupsApi {
                 call -> reset.execute(call.user(), currentGroup(call), call.body(OffsetReset.Moves.class)));
     }
 
+    /** Asks for the topics that are assigned to the members of a group. There are none if they are not known. */
+    public CompletableFuture<Set<String>> assignedTopics(GroupState group) {
+        return members(group)
+                .thenApply(all -> all.stream()
+                        .flatMap(member -> member.assignment().stream())
+                        .filter(partition -> partition.contains("-"))
+                        .map(partition -> partition.substring(0, partition.lastIndexOf('-')))
+                        .collect(Collectors.toSet()));
+    }
+
+    /** There are none if the coordinator cannot be asked. */
+    private CompletableFuture<List<Members.Member>> members(GroupState group) {
+        return members.start(group.coordinator(), new Members.Query(group.id(), group.type()))
+                .thenApply(Members::all)
+                .exceptionally(failure -> List.of());
+    }
+
     private Listing<Row> list(Call call) {
         Snapshot snapshot = monitor.snapshot();
         Stream<GroupState> visible = snapshot.groups().values().stream()
@@ -98,10 +119,7 @@ public final class GroupsApi {
     private Details details(Call call) {
         Snapshot snapshot = monitor.snapshot();
         GroupState group = group(call, snapshot);
-        List<Members.Member> all = group.hasMembers()
-                ? members.on(group.coordinator(), new Members.Query(group.id(), group.type()))
-                        .all()
-                : List.of();
+        List<Members.Member> all = Waiting.resultOf(members(group), "The group coordinator");
         Map<String, String> owners = new HashMap<>();
         all.forEach(member -> member.assignment().forEach(partition -> owners.put(partition, member.clientId())));
         Listing<PartitionRow> partitions = Listing.of(
@@ -113,7 +131,7 @@ public final class GroupsApi {
         return new Details(
                 row(snapshot, group),
                 partitions,
-                all.size(),
+                group.hasMembers() && all.isEmpty() ? -1 : all.size(),
                 all.stream()
                         .limit(MAX_MEMBERS)
                         .map(each -> new MemberRow(

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param omittedLinks the number of links with lower rates that are not drawn
  */
-record Flow(int width, int height, List<Box> boxes, List<Link> links, int omittedLinks) {
+record Flow(int height, List<Box> boxes, List<Link> links, int omittedLinks) {
     static final int BOX_WIDTH = 10;
     static final int BOX_HEIGHT = 56;
     private static final int MAX_LINKS = 20;
@@ -65,7 +65,6 @@ record Flow(int width, int height, List<Box> boxes, List<Link> links, int omitte
         Layouts.Layout layout =
                 layouts.of(parties.keySet(), shown.stream().map(Transfer::edge).toList());
         return new Flow(
-                layout.width(),
                 layout.height(),
                 parties.values().stream()
                         .map(each -> new Box(

@@ -1,63 +1,54 @@
 package io.splashdam.console.report;
 
-import io.splashdam.broker.Broker;
-import io.splashdam.broker.cluster.ClusterImage;
-import io.splashdam.broker.cluster.PartitionImage;
-import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.broker.local.LocalReader;
-import io.splashdam.broker.partition.IsolationLevel;
-import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchView;
-import io.splashdam.console.http.Refusal;
 import io.splashdam.console.http.Waiting;
 import io.splashdam.console.report.NodeReport.Position;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 
-/** Reads the first batches behind committed offsets, on the leaders of their partitions. Thread-safe. */
+/** Reads the first batches behind committed offsets. Used by one thread at a time. */
 public final class Backlogs {
     private static final int MAX_BYTES = 64 << 10;
     private static final long WAIT_MS = 300;
 
-    private final Broker broker;
-    private final NodeCalls.Remote<Position, Backlog> backlog;
+    private final LocalClient client;
+    private final Executor threads;
+    private CompletableFuture<?> reading = CompletableFuture.completedFuture(true);
+    private final Map<Position, Backlog> unclaimed = new ConcurrentHashMap<>();
 
-    /** Also makes this node respond to the others. */
-    public Backlogs(Broker broker, NodeCalls calls) {
-        this.broker = broker;
-        backlog = calls.define("backlog", Position.class, Backlog.class, this::readHere);
+    /** Uses at most one of the threads, because a read waits for a new leader. */
+    public Backlogs(LocalClient client, Executor threads) {
+        this.client = client;
+        this.threads = threads;
     }
 
-    /** Returns the backlogs that could be read quickly. */
+    /** Returns the backlogs that could be read quickly, and those that were too late for the last call. */
     public Map<Position, Backlog> read(Set<Position> positions) {
-        ClusterImage image = broker.image();
-        Map<Position, CompletableFuture<Backlog>> started = new HashMap<>();
-        for (Position position : positions) {
-            TopicImage topic = image.topic(position.topic());
-            PartitionImage partition = topic == null ? null : image.partition(topic, position.partition());
-            if (partition != null && partition.isOnline()) {
-                started.put(position, backlog.start(partition.leader(), position));
-            }
+        unclaimed.keySet().retainAll(positions);
+        if (reading.isDone()) {
+            List<Position> missing = positions.stream()
+                    .filter(each -> !unclaimed.containsKey(each))
+                    .toList();
+            reading = CompletableFuture.completedFuture(missing)
+                    .thenAcceptAsync(all -> all.forEach(each -> unclaimed.put(each, read(each))), threads);
+            Waiting.atMost(WAIT_MS, List.of(reading));
         }
-        Waiting.atMost(WAIT_MS, started.values());
-        started.values().removeIf(each -> !each.isDone() || each.isCompletedExceptionally());
-        return started.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, each -> each.getValue().join()));
+        Map<Position, Backlog> found = new HashMap<>(unclaimed);
+        unclaimed.keySet().removeAll(found.keySet());
+        return found;
     }
 
-    private Backlog readHere(Position from) {
-        TopicImage topic = broker.image().topic(from.topic());
-        Partition partition = topic == null ? null : broker.partitions().leader(topic.id(), from.partition());
-        if (partition == null) {
-            throw Refusal.unavailable("This node does not lead the partition.");
-        }
-        try (LocalReader reader = new LocalReader(partition, from.offset(), IsolationLevel.READ_COMMITTED)) {
+    private Backlog read(Position from) {
+        try (LocalReader reader = client.reader(from.topic(), from.partition(), from.offset())) {
             return count(reader.poll(MAX_BYTES, 0), from.offset(), reader.position());
         } catch (LocalException unreadable) {
             return new Backlog(from.offset(), -1, 0, from.offset());

@@ -64,6 +64,10 @@ public final class NodeCalls {
                 });
     }
 
+    public Executor threads() {
+        return threads;
+    }
+
     /** Adds a function. It should return within a second, because later calls of the same node wait for it. */
     public <Q, R> Remote<Q, R> define(
             String name, Class<Q> requestType, Class<R> responseType, Function<Q, R> function) {

@@ -95,7 +95,7 @@ final class Applications {
         if (inputs.isEmpty()) {
             for (GroupState.Reading reading : readings) {
                 // A group keeps the offsets of topics that an earlier topology has read.
-                if (loads.containsKey("topic:" + reading.topic()) || loads.isEmpty()) {
+                if (loads.containsKey(Step.idOfTopic(reading.topic())) || loads.isEmpty()) {
                     reading.partitions()
                             .forEach(at -> inputs.add(new Input(at.topic(), at.partition(), at.lag(), at.lagMs())));
                     growth += reading.growth();

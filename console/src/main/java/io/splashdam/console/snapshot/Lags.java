@@ -5,14 +5,15 @@ import io.splashdam.console.report.NodeReport.Position;
 import io.splashdam.console.report.NodeReport.Replica;
 import io.splashdam.console.snapshot.GroupState.Progress;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Used by one thread at a time.
  */
 final class Lags {
-    private static final int MAX_READS_PER_ROUND = 48;
+    /** Limits the offsets that a round reads, where a large backlog counts as {@link #MAX_COUNTED_OFFSETS}. */
+    private static final int MAX_OFFSETS_PER_ROUND = 50_000;
+
     private static final int MAX_COUNTED_OFFSETS = 1_000;
 
     private final Function<Set<Position>, Map<Position, Backlog>> reader;
@@ -35,6 +38,10 @@ final class Lags {
     private record Known(Backlog backlog, long lastStableOffset) {}
 
     private record Behind(Position committed, Key key, Replica leader, Arrivals arrivals) {
+        long size() {
+            return leader.highWatermark() - key.offset();
+        }
+
         Position from() {
             return new Position(committed.topic(), committed.partition(), key.offset());
         }
@@ -44,7 +51,8 @@ final class Lags {
         this.reader = reader;
     }
 
-    Map<Position, Progress> measure(long nowMs, Set<Position> positions, Map<String, TopicState> topics) {
+    /** @param nowMs the time of a monotonic clock */
+    Map<Position, Progress> measure(long nowMs, long wallMs, Set<Position> positions, Map<String, TopicState> topics) {
         Map<Position, Progress> all = new HashMap<>();
         Map<Key, Arrivals> followed = new HashMap<>();
         List<Behind> behind = new ArrayList<>();
@@ -76,7 +84,7 @@ final class Lags {
         }
         arrivals = followed;
         readBacklogs(behind);
-        behind.forEach(each -> all.put(each.committed(), progress(nowMs, each)));
+        behind.forEach(each -> all.put(each.committed(), progress(nowMs, wallMs, each)));
         return all;
     }
 
@@ -89,11 +97,16 @@ final class Lags {
     }
 
     private void readBacklogs(List<Behind> behind) {
-        Set<Position> wanted = behind.stream()
+        Set<Position> wanted = new HashSet<>();
+        long offsets = 0;
+        for (Behind each : behind.stream()
                 .filter(this::needsReading)
-                .limit(MAX_READS_PER_ROUND)
-                .map(Behind::from)
-                .collect(Collectors.toSet());
+                .sorted(Comparator.comparingLong(Behind::size))
+                .toList()) {
+            if (offsets < MAX_OFFSETS_PER_ROUND && wanted.add(each.from())) {
+                offsets += Math.min(each.size(), MAX_COUNTED_OFFSETS);
+            }
+        }
         Map<Position, Backlog> read = wanted.isEmpty() ? Map.of() : reader.apply(wanted);
         Map<Key, Known> kept = new HashMap<>();
         for (Behind each : behind) {
@@ -110,14 +123,13 @@ final class Lags {
 
     private boolean needsReading(Behind each) {
         Known known = backlogs.get(each.key());
-        boolean isSmall = !each.arrivals().isGrowing()
-                && each.leader().highWatermark() - each.key().offset() <= MAX_COUNTED_OFFSETS;
+        boolean isSmall = !each.arrivals().isGrowing() && each.size() <= MAX_COUNTED_OFFSETS;
         return known == null
                 ? isSmall || !each.arrivals().covers(each.key().offset())
                 : isSmall && known.lastStableOffset() != each.leader().lastStableOffset();
     }
 
-    private Progress progress(long nowMs, Behind each) {
+    private Progress progress(long nowMs, long wallMs, Behind each) {
         long from = each.key().offset();
         long end = each.leader().highWatermark();
         Known known = backlogs.get(each.key());
@@ -125,7 +137,7 @@ final class Lags {
         long lag = backlog.records() + Math.max(0, end - backlog.nextOffset());
         long sinceMs = backlog.firstOffset() < end ? each.arrivals().timeOf(backlog.firstOffset()) : nowMs;
         if (!each.arrivals().covers(backlog.firstOffset()) && backlog.timestampMs() >= 0) {
-            sinceMs = Math.min(sinceMs, backlog.timestampMs());
+            sinceMs = Math.min(sinceMs, nowMs - (wallMs - backlog.timestampMs()));
         }
         Position at = each.committed();
         return new Progress(at.topic(), at.partition(), at.offset(), end, lag, nowMs - sinceMs);

@@ -37,6 +37,7 @@ public final class Observer {
     private final Rates slowRates = new Rates(COMMITS_WINDOW_MS);
     private final Applications applications = new Applications(rates);
     private final Lags lags;
+    private long monotonicMs;
 
     /** Creates an observer. {@code backlogs} reads the log behind some offsets, and may leave out any of them. */
     public Observer(Function<Set<Position>, Map<Position, Backlog>> backlogs) {
@@ -49,6 +50,9 @@ public final class Observer {
         slowRates.beginRound();
         Map<Integer, NodeReport> reports = new TreeMap<>();
         nodes.forEach(node -> Optional.ofNullable(node.report()).ifPresent(report -> reports.put(node.id(), report)));
+        // Durations must not depend on the wall clock, which may be set.
+        NodeReport own = reports.get(image.nodeId());
+        monotonicMs = own == null ? monotonicMs : own.timeMs();
         Map<String, TopicState> topics = topics(image, reports);
         Map<String, GroupState> groups = groups(nowMs, reports, topics);
         return new Snapshot(
@@ -97,7 +101,7 @@ public final class Observer {
             long nowMs, Map<Integer, NodeReport> reports, Map<String, TopicState> topics) {
         Set<Position> positions = new HashSet<>();
         reports.values().forEach(report -> report.groups().forEach(group -> positions.addAll(group.offsets())));
-        Map<Position, Progress> progress = lags.measure(nowMs, positions, topics);
+        Map<Position, Progress> progress = lags.measure(monotonicMs, nowMs, positions, topics);
         Map<String, GroupState> groups = new TreeMap<>();
         reports.forEach((node, report) -> {
             for (NodeReport.Group group : report.groups()) {
@@ -109,7 +113,7 @@ public final class Observer {
                 byTopic.forEach((name, partitions) -> {
                     TopicState topic = topics.get(name);
                     if (topic != null) {
-                        readings.add(reading(nowMs, group, topic, partitions));
+                        readings.add(reading(group, topic, partitions));
                     }
                 });
                 groups.put(group.id(), new GroupState(group.id(), group.type(), group.state(), node, readings));
@@ -118,7 +122,7 @@ public final class Observer {
         return groups;
     }
 
-    private Reading reading(long nowMs, NodeReport.Group group, TopicState topic, List<Progress> partitions) {
+    private Reading reading(NodeReport.Group group, TopicState topic, List<Progress> partitions) {
         partitions.sort(Comparator.comparingInt(Progress::partition));
         long offsets = 0;
         long lag = 0;
@@ -130,8 +134,8 @@ public final class Observer {
         }
         // The first commit for a partition is not progress, so the number of partitions is part of the key.
         String key = topic.name() + " " + partitions.size() + " " + group.id();
-        double committed = slowRates.ofCounter("offsets " + key, nowMs, offsets);
-        double growth = slowRates.ofGauge("lag " + key, nowMs, lag);
+        double committed = slowRates.ofCounter("offsets " + key, monotonicMs, offsets);
+        double growth = slowRates.ofGauge("lag " + key, monotonicMs, lag);
         boolean keepsUp = lagMs < KEEPS_UP_MS && (committed > 0 || GroupState.hasMembers(group.state()));
         return new Reading(
                 topic.name(), keepsUp ? topic.rate() : committed, keepsUp ? 0 : growth, lag, lagMs, partitions);

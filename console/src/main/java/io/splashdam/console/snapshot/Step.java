@@ -16,6 +16,19 @@ public record Step(String id, String name, String method, String topic, List<Nod
     public static final String REPARTITION = "repartition";
     public static final String DEAD_LETTERS = "dead letter topic";
 
+    /** Returns the id of the step of a topic. */
+    public static String idOfTopic(String topic) {
+        return "topic:" + topic;
+    }
+
+    static boolean isJoin(String method) {
+        return method.equals("join") || method.endsWith("Join");
+    }
+
+    boolean isJoin() {
+        return isJoin(method);
+    }
+
     public boolean isOperator() {
         return topic.isEmpty();
     }

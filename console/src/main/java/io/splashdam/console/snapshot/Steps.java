@@ -10,138 +10,87 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Holds a topology as its author has written it: one step for each call and each topic. It may have cycles. */
 public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
-    private static final Pattern GENERATED = Pattern.compile("(?:KSTREAM|KTABLE|COGROUPKSTREAM)-(.+?)-\\d{10}.*");
-
-    /** The nodes of a join of Kafka Streams, which does not report its calls. */
-    private static final Pattern JOIN_SIDE =
-            Pattern.compile(".*(-(JOIN|OUTER)(THIS|OTHER)-\\d{10}|-(this|other)-join|-join-(this|other))");
-
-    private static final Map<String, String> METHODS = Stream.of(
-                    "mapValues",
-                    "flatMap",
-                    "flatMapValues",
-                    "toStream",
-                    "toTable",
-                    "processValues",
-                    "leftJoin",
-                    "transformValues")
-            .collect(Collectors.toMap(method -> method.toUpperCase(Locale.ROOT), method -> method));
+    private static final int MAX_EDGES = 10_000;
+    private static final Pattern NUMBERED = Pattern.compile("\\d{10}");
+    private static final Pattern SUBSCRIPTIONS =
+            Pattern.compile("(?i)-subscription-(registration|response)(-\\d+)?-topic$");
 
     /** Combines the nodes. {@code deadLetterTopic} may be empty. */
     public static Steps of(String application, List<Node> topology, String deadLetterTopic) {
-        Map<String, Node> byName = new LinkedHashMap<>();
-        topology.forEach(node -> byName.put(node.name(), node));
-        Map<String, String> leaders = groupByCall(byName);
-        Function<Node, List<String>> idsOf = node -> node.topics().isEmpty()
-                ? List.of("node:" + leader(leaders, node.name()))
-                : node.topics().stream().map(topic -> "topic:" + topic).toList();
+        CallGroups calls = new CallGroups(topology);
         Map<String, List<Node>> members = new LinkedHashMap<>();
         Set<Edge> edges = new LinkedHashSet<>();
-        for (Node node : byName.values()) {
-            for (String id : idsOf.apply(node)) {
+        for (Node node : topology) {
+            List<String> sources = calls.parents(node).stream()
+                    .flatMap(parent -> idsOf(calls.leader(parent)).stream())
+                    .limit(MAX_EDGES)
+                    .toList();
+            List<String> ids = idsOf(calls.leader(node));
+            for (String id : ids) {
                 members.computeIfAbsent(id, absent -> new ArrayList<>()).add(node);
-                parents(node, byName)
-                        .flatMap(parent -> idsOf.apply(parent).stream())
-                        .filter(from -> !from.equals(id))
-                        .forEach(from -> edges.add(new Edge(from, id)));
+                if (!sources.equals(ids)) {
+                    sources.stream()
+                            .filter(from -> !from.equals(id))
+                            .limit(MAX_EDGES - edges.size())
+                            .forEach(from -> edges.add(new Edge(from, id)));
+                }
             }
         }
         if (!deadLetterTopic.isEmpty()) {
-            members.putIfAbsent("topic:" + deadLetterTopic, List.of());
+            members.putIfAbsent(Step.idOfTopic(deadLetterTopic), List.of());
         }
         List<Step> all = new ArrayList<>();
         members.forEach(
                 (id, nodes) -> all.add(id.startsWith("node:") ? operator(id, nodes) : topic(application, id, nodes)));
+        connectTables(all, edges);
         return new Steps(topology, all, edges);
     }
 
-    /** Returns for some nodes another one of the same call (union-find). */
-    private static Map<String, String> groupByCall(Map<String, Node> byName) {
-        Map<String, String> leaders = new HashMap<>();
-        for (Node node : byName.values()) {
-            parents(node, byName).filter(parent -> isSameCall(parent, node)).forEach(parent -> {
-                String ofParent = leader(leaders, parent.name());
-                String ofNode = leader(leaders, node.name());
-                if (!ofParent.equals(ofNode)) {
-                    leaders.put(ofNode, ofParent);
-                }
-            });
-        }
-        return leaders;
+    private static List<String> idsOf(Node node) {
+        return node.topics().isEmpty()
+                ? List.of("node:" + node.name())
+                : node.topics().stream().map(Step::idOfTopic).toList();
     }
 
-    private static String leader(Map<String, String> leaders, String name) {
-        String leader = name;
-        for (String next = leaders.get(name); next != null; next = leaders.get(next)) {
-            leader = next;
-        }
-        return leader;
-    }
-
-    private static Stream<Node> parents(Node node, Map<String, Node> byName) {
-        return node.parents().stream().map(byName::get).filter(Objects::nonNull);
-    }
-
-    private static boolean isSameCall(Node parent, Node child) {
-        if (parent.kind() != Kind.PROCESSOR || child.kind() != Kind.PROCESSOR) {
-            return false;
-        }
-        if (parent.line().isEmpty()) {
-            return isJoinSide(parent)
-                    || (isJoinSide(child)
-                            && parent.name().toLowerCase(Locale.ROOT).contains("-windowed"));
-        }
-        // A loop or a long line has several calls with the same method and line, and only these methods add several
-        // nodes.
-        boolean hasSeveralNodes = parent.method().toLowerCase(Locale.ROOT).contains("join")
-                || !methodOf(parent.name()).equals(methodOf(child.name()));
-        return hasSeveralNodes
-                && parent.line().equals(child.line())
-                && parent.method().equals(child.method());
-    }
-
-    private static boolean isJoinSide(Node node) {
-        return JOIN_SIDE.matcher(node.name()).matches();
+    /** The join of a stream with a table is no child of the table. It only reads its store. */
+    private static void connectTables(List<Step> all, Set<Edge> edges) {
+        Map<String, Step> writers = new HashMap<>();
+        all.stream()
+                .filter(step -> !step.isJoin())
+                .forEach(step -> step.stores().forEach(store -> writers.putIfAbsent(store, step)));
+        all.stream()
+                .filter(step -> step.isJoin() && step.entries().size() == 1)
+                .forEach(join -> join.stores().stream()
+                        .map(writers::get)
+                        .filter(Objects::nonNull)
+                        .forEach(table -> edges.add(new Edge(table.id(), join.id()))));
     }
 
     private static Step operator(String id, List<Node> nodes) {
-        Node first = nodes.get(0);
-        String method = !first.method().isEmpty() ? first.method() : nodes.size() > 1 ? "join" : methodOf(first.name());
         Set<String> names = nodes.stream().map(Node::name).collect(Collectors.toSet());
+        List<Node> entries = nodes.stream()
+                .filter(node -> Collections.disjoint(node.parents(), names))
+                .toList();
+        Node first = (entries.isEmpty() ? nodes : entries).get(0);
+        String guessed = nodes.stream().anyMatch(CallGroups::isJoinSide) ? "join" : CallGroups.methodOf(first);
+        String method = first.method().isEmpty() ? guessed : first.method();
+        Stream<String> ownStores = Step.isJoin(method) ? Stream.empty() : first.stores().stream();
         String name = Stream.concat(
-                        nodes.stream().map(Node::name).sorted(Comparator.comparingInt(String::length)),
-                        first.stores().stream().filter(store -> nodes.size() == 1 && !method.endsWith("oin")))
-                .filter(each -> !each.matches(".*\\d{10}.*"))
+                        nodes.stream().map(Node::name).sorted(Comparator.comparingInt(String::length)), ownStores)
+                .filter(each -> !NUMBERED.matcher(each).find())
                 .findFirst()
                 .orElse(method);
-        List<String> entries = nodes.stream()
-                .filter(node -> Collections.disjoint(node.parents(), names))
-                .map(Node::name)
-                .toList();
-        return new Step(id, name, method, "", nodes, entries);
-    }
-
-    /** Guesses the method from a generated name, such as {@code KSTREAM-MAPVALUES-0000000001}. */
-    private static String methodOf(String name) {
-        Matcher generated = GENERATED.matcher(name);
-        String word = generated.matches() ? generated.group(1) : "PROCESSOR";
-        return switch (word) {
-            case "SOURCE" -> "table";
-            case "KEY-SELECT" -> "selectKey";
-            default -> METHODS.getOrDefault(word, word.toLowerCase(Locale.ROOT).replace('-', ' '));
-        };
+        return new Step(
+                id, name, method, "", nodes, entries.stream().map(Node::name).toList());
     }
 
     private static Step topic(String application, String id, List<Node> nodes) {
@@ -154,11 +103,10 @@ public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
                         .map(Node::name)
                         .toList();
         if (!topic.endsWith(TopicState.REPARTITION)
-                && !topic.matches("(?i).*-subscription-(registration|response).*-topic")) {
+                && !SUBSCRIPTIONS.matcher(topic).find()) {
             return new Step(id, topic, nodes.isEmpty() ? Step.DEAD_LETTERS : Step.TOPIC, topic, nodes, entries);
         }
         String name = topic.replaceAll("^" + Pattern.quote(application) + "-|-repartition$", "");
-        return new Step(
-                id, GENERATED.matcher(name).matches() ? "by key" : name, Step.REPARTITION, topic, nodes, entries);
+        return new Step(id, NUMBERED.matcher(name).find() ? "by key" : name, Step.REPARTITION, topic, nodes, entries);
     }
 }

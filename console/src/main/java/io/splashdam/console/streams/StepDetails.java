@@ -101,7 +101,7 @@ record StepDetails(
     /** Goes upstream to the nearest topics with a lag of their own. A repartitioning in memory has none. */
     private static List<Input> inputs(ApplicationState application, Step step) {
         Map<String, List<Input>> byStep =
-                application.inputs().stream().collect(Collectors.groupingBy(input -> "topic:" + input.topic()));
+                application.inputs().stream().collect(Collectors.groupingBy(input -> Step.idOfTopic(input.topic())));
         List<Input> found = new ArrayList<>();
         Set<String> seen = new HashSet<>(Set.of(step.id()));
         for (Deque<String> open = new ArrayDeque<>(seen); !open.isEmpty(); ) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Draws the steps of an application as cards. The operators of a sub-topology can be collapsed into one. For one request. */
 final class TopologyMap {
+    // With the gap of the layout, a column has the 180 pixels that graph.js expects.
     static final int CARD_WIDTH = 134;
     static final int CARD_HEIGHT = 104;
     private static final int MAX_CARDS = 300;
@@ -34,7 +35,7 @@ final class TopologyMap {
     private final Map<String, Long> storeBytes = new HashMap<>();
 
     /** @param omittedCards the cards beyond the limit */
-    record Picture(int width, int height, List<Card> cards, List<Link> links, int omittedCards) {}
+    record Picture(List<Card> cards, List<Link> links, int omittedCards) {}
 
     /** @param subTopology -1 for a topic */
     record Card(
@@ -90,8 +91,6 @@ final class TopologyMap {
                 .toList();
         Layouts.Layout layout = layouts.of(shown, edges);
         return new Picture(
-                layout.width(),
-                layout.height(),
                 shown.stream()
                         .map(id -> card(id, cards.getOrDefault(id, List.of()), layout.of(id)))
                         .toList(),
@@ -126,7 +125,7 @@ final class TopologyMap {
                     dropped += cause.getKey().equals("dead_letter") ? 0 : cause.getValue();
                 }
             }
-            stores.addAll(step.stores());
+            stores.addAll(step.isOperator() ? step.stores() : List.of());
         }
         boolean isBottleneck = bottleneck != null && steps.contains(bottleneck);
         return new Card(

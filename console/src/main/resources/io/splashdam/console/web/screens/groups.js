@@ -55,7 +55,8 @@ function Group({ id }) {
   const [isResetting, setResetting] = useState(false)
   const { group, memberCount } = poll.data ?? {}
   const tone = group?.needsAttention ? 'slow' : null
-  const facts = group && [words(group.state), count(memberCount, 'member'), `${group.type} protocol`, `coordinator ${group.coordinator}`]
+  const facts = group && [words(group.state), memberCount >= 0 && count(memberCount, 'member'),
+    `${group.type} protocol`, `coordinator ${group.coordinator}`]
   return html`<${Title} name=${id} facts=${facts}>
       ${group?.isApplication && html`<a class="act" href=${href(path`streams/${id}`)}>View topology</a>`}
       ${group?.topics.length > 0 && html`<${Action} onClick=${() => setResetting(true)}>Reset offsets…<//>`}

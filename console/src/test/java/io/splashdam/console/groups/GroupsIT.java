@@ -1,0 +1,150 @@
+package io.splashdam.console.groups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.console.Api;
+import io.splashdam.console.Browser;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(180)
+class GroupsIT {
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final long MINUTE_MS = 60_000;
+
+    private final Splashdam splashdam = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "0"));
+    private final String bootstrap = splashdam.listen(0);
+    private final Api api = new Api(splashdam.console(0));
+
+    /** Writes records that are 150, 90, 30 and 10 minutes old, a commit marker, an aborted record and its marker. */
+    @BeforeEach
+    void produce() {
+        splashdam.client().createTopic("orders", 1, Map.of());
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", bootstrap, "transactional.id", "shop"),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            for (int minutes : List.of(150, 90, 30, 10)) {
+                var unused = producer.send(new ProducerRecord<>(
+                        "orders", 0, System.currentTimeMillis() - minutes * MINUTE_MS, "key", "value"));
+                producer.flush();
+            }
+            producer.commitTransaction();
+            producer.beginTransaction();
+            var unused = producer.send(new ProducerRecord<>("orders", "aborted"));
+            producer.flush();
+            producer.abortTransaction();
+        }
+        await().until(() -> splashdam.client().endOffset("orders", 0) == 7);
+        commit("billing", 4);
+    }
+
+    @AfterEach
+    void stop() {
+        splashdam.close();
+    }
+
+    private void commit(String group, long offset) {
+        splashdam.client().groupOffsets().commit(group, Map.of(ORDERS, offset)).join();
+    }
+
+    private long committed(String group) {
+        return splashdam.client().groupOffsets().committed(group).join().get(ORDERS);
+    }
+
+    @Test
+    void lagLeavesOutMarkersAndAbortedRecords() {
+        commit("reports", 1);
+
+        await().untilAsserted(() -> {
+            JsonNode rows = api.get("groups?sort=-lag").json().get("rows");
+            assertThat(rows.findValuesAsText("id")).containsExactly("reports", "billing");
+            assertThat(rows.findValuesAsText("lag")).containsExactly("3", "0");
+            assertThat(rows.at("/0/lagMs").asLong()).isBetween(90 * MINUTE_MS, 100 * MINUTE_MS);
+            assertThat(rows.at("/1/lagMs").asLong()).isZero();
+        });
+    }
+
+    @Test
+    void resetsAGroupByOneHourInThreeClicks() {
+        String group = "a/b ?<i>#%";
+        commit(group, 4);
+        try (Browser browser = Browser.open(api.console(), "")) {
+            browser.click("Groups")
+                    .click("Reset " + group)
+                    .see("will read 2 offsets again")
+                    .checkAccessibility()
+                    .click("Reset offsets");
+            browser.see("30 min", "tbody")
+                    .checkAccessibility()
+                    .click(group)
+                    .see("Committed offset")
+                    .checkAccessibility();
+        }
+        assertThat(committed(group)).isEqualTo(2);
+        assertThat(committed("billing")).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void showsTheMembersAndDoesNotResetTheirOffsets(String protocol) {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                bootstrap,
+                "group.id",
+                "billing",
+                "client.id",
+                "clerk",
+                "group.protocol",
+                protocol,
+                "enable.auto.commit",
+                false,
+                "fetch.max.wait.ms",
+                20);
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("orders"));
+            await().pollInSameThread()
+                    .until(() -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
+
+            assertThat(api.get("groups/billing")
+                            .json()
+                            .at("/partitions/rows/0/clientId")
+                            .asText())
+                    .isEqualTo("clerk");
+            assertThat(api.post("groups/billing/reset", moves(4, 0)).error(409)).contains("stop its consumers");
+        }
+        assertThat(committed("billing")).isEqualTo(4);
+    }
+
+    @Test
+    void refusesAnOutdatedOrImpossiblePlan() {
+        assertThat(api.post("groups/billing/reset", moves(3, 0)).error(409)).contains("plan the reset again");
+        assertThat(api.post("groups/billing/reset", moves(4, 8)).error(409)).contains("has 0 to 7");
+        assertThat(api.post("groups/biling/reset", moves(4, 0)).error(404)).contains("no group biling");
+        assertThat(api.post("groups/billing/reset-plan", Map.of("to", "time")).error(400))
+                .contains("requires timeMs");
+        assertThat(committed("billing")).isEqualTo(4);
+    }
+
+    private static OffsetReset.Moves moves(long from, long to) {
+        return new OffsetReset.Moves(List.of(new OffsetReset.Move("orders", 0, from, to)));
+    }
+}

@@ -1,0 +1,81 @@
+package io.splashdam.console.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.console.Api;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.KStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
+
+/** Combines the nodes that the real DSL reports. */
+class StepsIT {
+    private final StreamsBuilder builder = new StreamsBuilder();
+    private final KStream<String, String> left = builder.stream("left");
+
+    @Test
+    void joinOfStreamsIsOneStep() {
+        left.join(
+                        builder.<String, String>stream("right"),
+                        String::concat,
+                        JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMinutes(1)))
+                .to("out");
+
+        assertThat(edges()).containsExactlyInAnyOrder("left > join", "right > join", "join > out");
+    }
+
+    @Test
+    void tableLeadsToTheJoinThatReadsIt() {
+        left.leftJoin(builder.<String, String>table("right"), String::concat).to("out");
+
+        assertThat(edges())
+                .containsExactlyInAnyOrder("left > leftJoin", "right > table", "table > leftJoin", "leftJoin > out");
+    }
+
+    @Test
+    void generatedNodesDisappearAndCallsOfOneLineStay() {
+        KStream<String, String> trimmed = left.mapValues(text -> text).mapValues(text -> text.trim());
+        trimmed.groupBy((key, value) -> value).reduce(String::concat).toStream().to("left");
+
+        assertThat(edges())
+                .containsExactlyInAnyOrder(
+                        "left > mapValues",
+                        "mapValues > mapValues",
+                        "mapValues > groupBy",
+                        "groupBy > by key",
+                        "by key > reduce",
+                        "reduce > left");
+    }
+
+    private List<String> edges() {
+        var config = StreamsConfig.of("app")
+                .with("default.key.serde", Serdes.String())
+                .with("default.value.serde", Serdes.String())
+                .with("default.dsl.store", "in_memory");
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            List.of("left", "right", "out").forEach(topic -> splashdam.client().createTopic(topic, 1, Map.of()));
+            new KafkaStreams(builder.build(), config, Embedded.on(splashdam)).start();
+            JsonNode topology =
+                    new Api(splashdam.console(0)).get("streams/app").json().get("topology");
+            Map<JsonNode, String> names = topology.get("cards")
+                    .valueStream()
+                    .collect(Collectors.toMap(
+                            card -> card.get("id"), card -> card.get("name").asText()));
+            assertThat(topology.findValues("at")).doesNotHaveDuplicates();
+            return topology.get("links")
+                    .valueStream()
+                    .map(link -> names.get(link.get("from")) + " > " + names.get(link.get("to")))
+                    .toList();
+        }
+    }
+}
