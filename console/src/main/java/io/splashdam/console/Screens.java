@@ -22,6 +22,7 @@ import io.splashdam.console.nodes.NodesApi;
 import io.splashdam.console.nodes.ReassignmentApi;
 import io.splashdam.console.overview.OverviewApi;
 import io.splashdam.console.read.Readers;
+import io.splashdam.console.report.AdminReports;
 import io.splashdam.console.report.Backlogs;
 import io.splashdam.console.report.LocalReport;
 import io.splashdam.console.report.NodeCalls;
@@ -54,7 +55,11 @@ final class Screens implements AutoCloseable {
         this.calls = calls;
         gate = new Gate(site, broker);
         Supplier<ClusterImage> image = broker == null ? () -> ClusterImage.empty("", 0) : broker::image;
-        Reports reports = new Reports(calls, new LocalReport(site, broker));
+        AdminReports withoutConsole = broker != null && broker.image().isCluster() ? new AdminReports(broker) : null;
+        if (withoutConsole != null) {
+            toClose.add(withoutConsole::close);
+        }
+        Reports reports = new Reports(calls, new LocalReport(site, broker), withoutConsole);
         Observer observer = new Observer(
                 broker == null ? positions -> Map.of() : new Backlogs(broker.client(), calls.threads())::read);
         monitor = new Monitor(broker == null ? InstantSource.system() : broker.clock(), nowMs -> {

@@ -57,11 +57,18 @@ public final class NodeCalls {
     /** Returns threads for the functions, which start when they are needed. */
     public static ThreadPoolExecutor newThreads() {
         return new ThreadPoolExecutor(
-                THREADS, THREADS, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING_CALLS), work -> {
-                    Thread thread = new Thread(work, "splashdam-console-calls");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                THREADS,
+                THREADS,
+                0,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(MAX_WAITING_CALLS),
+                NodeCalls::newThread);
+    }
+
+    static Thread newThread(Runnable work) {
+        Thread thread = new Thread(work, "splashdam-console-calls");
+        thread.setDaemon(true);
+        return thread;
     }
 
     public Executor threads() {

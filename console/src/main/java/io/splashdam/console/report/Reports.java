@@ -13,16 +13,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Requests the reports of all nodes. A slow node delays only one round. Used by one thread at a time. */
 public final class Reports {
     private static final long WAIT_MS = 2_000;
 
     private final NodeCalls.Remote<String, NodeReport> report;
+    private final @Nullable AdminReports withoutConsole;
     private final Map<Integer, CompletableFuture<NodeReport>> pending = new HashMap<>();
 
     /** Also makes this node respond to the others. */
-    public Reports(NodeCalls calls, LocalReport local) {
+    public Reports(NodeCalls calls, LocalReport local, @Nullable AdminReports withoutConsole) {
+        this.withoutConsole = withoutConsole;
         report = calls.define("report", String.class, NodeReport.class, unused -> local.create());
     }
 
@@ -41,7 +44,7 @@ public final class Reports {
             if (id != image.nodeId() && broker != null && broker.isFenced()) {
                 pending.put(id, CompletableFuture.failedFuture(Refusal.unavailable("Node " + id + " is fenced.")));
             } else if (earlier == null || earlier.isDone()) {
-                CompletableFuture<NodeReport> next = report.start(id, "");
+                CompletableFuture<NodeReport> next = start(id);
                 pending.put(id, next);
                 started.add(next);
             }
@@ -50,6 +53,15 @@ public final class Reports {
         return ids.stream()
                 .map(id -> state(id, Objects.requireNonNull(pending.get(id))))
                 .toList();
+    }
+
+    private CompletableFuture<NodeReport> start(int id) {
+        return report.start(id, "")
+                .exceptionallyCompose(failure -> withoutConsole != null
+                                && failure.getCause() instanceof Refusal refusal
+                                && refusal.status() == NodeCalls.NO_CONSOLE
+                        ? withoutConsole.start(id)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private static NodeState state(int id, CompletableFuture<NodeReport> report) {

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -74,16 +75,21 @@ public final class Observer {
         Map<String, Map<Integer, Replica>> leaders = new HashMap<>();
         Map<String, Double> topicRates = new HashMap<>();
         reports.forEach((node, report) -> {
-            Map<String, Long> records = new HashMap<>();
+            Map<String, LongSummaryStatistics> records = new HashMap<>();
             for (Replica replica : report.replicas()) {
                 if (replica.isLeader()) {
                     leaders.computeIfAbsent(replica.topic(), absent -> new TreeMap<>())
                             .put(replica.partition(), replica);
-                    records.merge(replica.topic(), replica.records(), Long::sum);
+                    records.computeIfAbsent(replica.topic(), absent -> new LongSummaryStatistics())
+                            .accept(replica.records());
                 }
             }
-            records.forEach((topic, count) -> topicRates.merge(
-                    topic, rates.ofCounter("topic " + node + " " + topic, report.timeMs(), count), Double::sum));
+            // A further leadership changes the sum, but is not traffic.
+            records.forEach((topic, led) -> topicRates.merge(
+                    topic,
+                    rates.ofCounter(
+                            "topic " + node + " " + topic + " " + led.getCount(), report.timeMs(), led.getSum()),
+                    Double::sum));
         });
         Map<String, TopicState> topics = new TreeMap<>();
         for (TopicImage topic : image.topics()) {

@@ -76,7 +76,7 @@ class LiveTopologyIT {
     @Test
     void namesASlowOperatorAndThenAStuckOne() {
         Browser.require();
-        try (Splashdam splashdam = Splashdam.open(directory.resolve("data"));
+        try (Splashdam splashdam = Splashdam.inMemory();
                 Pipeline checkout = checkout(splashdam);
                 SteadyOrders orders = new SteadyOrders(splashdam.listen(0));
                 Browser browser = Browser.open(splashdam.console(0), "")) {

@@ -1,10 +1,15 @@
 package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TransactionVersion;
 import io.splashdam.tests.cluster.NodeProcess.Roles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,6 +84,9 @@ class MixedCoordinatorsIT extends ClusterFixture {
 
                 moveLeaders(cluster, ClusterImage.OFFSETS_TOPIC, round % 2 == 0 ? KAFKA : SPLASHDAM);
                 moveLeaders(cluster, ClusterImage.TRANSACTIONS_TOPIC, round % 4 < 2 ? KAFKA : SPLASHDAM);
+                if (round == 0) {
+                    assertThatTheConsoleShowsWhatKafkaHas();
+                }
                 producer.commitTransaction();
 
                 pollUntil(consumer, () -> received.size() >= 2);
@@ -88,6 +96,21 @@ class MixedCoordinatorsIT extends ClusterFixture {
                 received.clear();
             }
             assertThat(consumer.groupMetadata().memberId()).isEqualTo(memberId);
+        }
+    }
+
+    private void assertThatTheConsoleShowsWhatKafkaHas() throws IOException {
+        String console = cluster.node(SPLASHDAM).log().replaceFirst("(?s).*console=(http://\\S+).*", "$1");
+        await().atMost(Duration.ofSeconds(40)).ignoreExceptions().untilAsserted(() -> {
+            assertThat(get(console + "/api/status")).contains("\"missing\":[]");
+            assertThat(get(console + "/api/groups/" + KEY)).contains("\"coordinator\":" + KAFKA, "Stable");
+            assertThat(get(console + "/api/transactions")).contains(KEY, TOPIC);
+        });
+    }
+
+    private static String get(String url) throws IOException {
+        try (InputStream in = URI.create(url).toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
