@@ -8,7 +8,10 @@ import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Scanner;
 
 /**
@@ -16,7 +19,7 @@ import java.util.Scanner;
  * from an archive, which is faster. The launcher runs this program after a build; it has no other use.
  *
  * <pre>
- *   broker ─► ready ─► create, produce, consume, list ─► SIGTERM ─► demo
+ *   broker ─► ready ─► create, produce, consume, list ─► console ─► SIGTERM ─► demo
  * </pre>
  */
 final class TrainingRun {
@@ -58,11 +61,23 @@ final class TrainingRun {
                 bootstrap);
         command("", "topics", "--describe", "--bootstrap", bootstrap);
         command("", "groups", "--describe", "--all-groups", "-o", "json", "--bootstrap", bootstrap);
+        openConsole(ready.replaceAll(".* console=(\\S+).*", "$1"));
         // Javadoc would warn about an import from sun.misc.
         sun.misc.Signal.raise(new sun.misc.Signal("TERM"));
         broker.join();
         Main.run(new Terminal(InputStream.nullInputStream(), DISCARD, DISCARD), "demo");
         System.exit(0);
+    }
+
+    /** Uses a socket, so that the archive does not grow by an HTTP client. */
+    private static void openConsole(String url) throws IOException {
+        for (String path : List.of("/", "/api/status", "/api/overview", "/api/topics")) {
+            try (var socket = new Socket("127.0.0.1", URI.create(url).getPort())) {
+                String request = "GET " + path + " HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n";
+                socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+                socket.getInputStream().transferTo(DISCARD);
+            }
+        }
     }
 
     private static void command(String input, String... args) {

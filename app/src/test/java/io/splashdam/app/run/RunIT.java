@@ -68,7 +68,7 @@ class RunIT {
             Process remote = start(classes, "--bootstrap", bootstrap, "--set", "state.dir=" + temp.resolve("remote"));
             try {
                 awaitCounts(bootstrap, Map.of("a", 2L, "b", 1L));
-                assertThat(get(console(readyLine(remote)) + "/applications")).contains("Visits");
+                assertThat(get(console(readyLine(remote)) + "/api/streams")).contains("Visits");
                 stop(remote);
             } finally {
                 remote.destroyForcibly().waitFor();

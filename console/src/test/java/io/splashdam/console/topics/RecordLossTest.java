@@ -1,15 +1,16 @@
 package io.splashdam.console.topics;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.config.TopicConfig;
 import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordLossTest {
-@ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             retention.ms=7d               | retention.ms=3d                     | older than 3 days
             retention.ms=-1               | retention.ms                        | older than 7 days
             retention.ms=1d               | retention.ms                        |
@@ -24,14 +25,18 @@ class RecordLossTest {
             durability=os                 | segment.ms=1h                       |
             durability=os                 | unclean.leader.election.enable=true | acknowledged
             """)
-void onlyAChangeThatCanLoseRecordsHasAWarning(String setting, String change, String expected) {
-TopicConfig before = with(TopicConfig.defaults(), setting);
+    void onlyAChangeThatCanLoseRecordsHasAWarning(String setting, String change, String expected) {
+        TopicConfig before = with(TopicConfig.defaults(), setting);
 
-assertThat(new RecordLoss(before, with(before, change)).warning().orElse("none")).contains(expected == null ? "none" : expected);
-}
+        assertThat(new RecordLoss(before, with(before, change)).warning().orElse("none"))
+                .contains(expected == null ? "none" : expected);
+    }
 
-private static TopicConfig with(TopicConfig config, String change) {
-String[] words = change.split("=", 2);
-return config.with(List.of(words.length == 1 ? new ConfigChange(ConfigChange.Op.DELETE, change, null) : new ConfigChange(ConfigChange.Op.SET, words[0], words[1])));
-}
+    private static TopicConfig with(TopicConfig config, String change) {
+        String[] words = change.split("=", 2);
+        return config.with(List.of(
+                words.length == 1
+                        ? new ConfigChange(ConfigChange.Op.DELETE, change, null)
+                        : new ConfigChange(ConfigChange.Op.SET, words[0], words[1])));
+    }
 }

@@ -19,7 +19,8 @@ export default function Nodes() {
   const [{ Open, drain }, setDialog] = useState({})
   const { clusterId, self, isCluster, nodes, findings, troubles, copies } = poll.data ?? {}
   const canPlan = nodes?.length > 1 && copies.partitions === 0
-  return html`<${Title} name="Nodes" facts=${nodes && [isCluster ? count(nodes.length, 'broker') : 'A single node', `cluster ${clusterId}`]}>
+  const facts = nodes && [isCluster ? count(nodes.length, 'broker') : 'A single node', `cluster ${clusterId}`]
+  return html`<${Title} name="Nodes" facts=${facts}>
       ${canPlan && html`<${Action} onClick=${() => setDialog({ Open: Plan })}>Balance…<//>`}
     <//>
     <${Loaded} poll=${poll}>${() => html`

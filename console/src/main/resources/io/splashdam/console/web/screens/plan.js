@@ -27,7 +27,7 @@ export function Plan({ drain, onClose }) {
     ${error ? html`<p class="notice bad" role="alert">${error}</p>` : !hasMoves && html`
       <p>${plan ? 'No replica has to move.' : 'Planning…'}</p>`}
     ${hasMoves && html`
-      <p>The plan changes ${count(plan.moves.length, 'partition')} and copies <b>${bytes(plan.bytes)}</b>. The first node leads.</p>
+      <p>The plan changes ${count(plan.moves.length, 'partition')} and copies <b>${bytes(plan.bytes)}</b>.</p>
       <${Table} label="moves" rows=${plan.moves.toSorted((a, b) => b.bytes - a.bytes)} columns=${COLUMNS} id=${nameOf}/>
       ${plan.omitted > 0 && html`<p class="notice slow">Plan again afterwards for the other ${count(plan.omitted, 'partition')}.</p>`}
       <label>Throttle per node, in MB/s

@@ -12,7 +12,7 @@ const rank = ({ name, source }) => source === 'topic' ? 0 : FREQUENT.includes(na
 
 function withUnit({ name, value }) {
   const format = name.endsWith('.ms') ? duration : name.endsWith('.bytes') && bytes
-  return format && /^\d{4,15}$/.test(value) && format(Number(value))
+  return format && /^\d{4,15}$/.test(value) && `(${format(Number(value))})`
 }
 
 export function Settings({ topic }) {

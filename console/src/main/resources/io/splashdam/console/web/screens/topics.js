@@ -17,13 +17,13 @@ const atLeast = (topic, figure) => `${topic.unknownPartitions ? 'at least ' : ''
 const traits = topic => [topic.isInternal && 'internal', topic.isCompacted && 'compacted'].filter(Boolean).join(', ')
 
 const COLUMNS = [
-  { title: 'Topic', sort: 'name', cell: row => html`<a href=${href(path`topics/${row.name}`)} title=${row.name}>${row.name}</a>` },
+  { title: 'Topic', sort: 'name', cell: row => html`
+    <a href=${href(path`topics/${row.name}`)} title=${row.name}>${row.name}</a> <span class="dim">${traits(row)}</span>` },
   { title: 'Messages in', sort: 'rate', isNumber: true, cell: row => rate(row.rate) },
   { title: 'Size', sort: 'bytes', isNumber: true, cell: row => atLeast(row, bytes(row.bytes)) },
   { title: 'Offsets', sort: 'offsets', isNumber: true, cell: row => atLeast(row, rough(row.offsets)) },
   { title: 'Partitions', sort: 'partitions', isNumber: true, cell: row => number(row.partitions) },
-  { title: 'Replicas', isNumber: true, cell: row => row.replicas },
-  { title: 'Kind', class: 'dim', cell: traits }]
+  { title: 'Replicas', isNumber: true, cell: row => row.replicas }]
 
 function List({ internal }) {
   const poll = usePoll('topics', { ...listParams(), internal })
@@ -84,8 +84,8 @@ const behind = row => row.replicas.filter(id => !row.isr.includes(id) && !row.ad
 function stateOf(row) {
   if (row.leader < 0) return { tone: 'bad', text: 'Offline' }
   if (row.log?.damage) return { tone: 'bad', text: `Damaged: ${row.log.damage}` }
-  if (behind(row).length) return { tone: 'slow', text: `Not in sync: ${behind(row).join(', ')}` }
-  return { text: row.adding.length ? `Copying to ${row.adding.join(', ')}` : 'In sync' }
+  if (behind(row).length) return { tone: 'slow', text: `Not in sync on node ${behind(row).join(', ')}` }
+  return { text: row.adding.length ? `Copying to node ${row.adding.join(', ')}` : 'In sync' }
 }
 
 function Partitions({ topic }) {
