@@ -16,7 +16,7 @@ async function addressOf(demo) {
 }
 
 async function takePictures(address) {
-  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium' })
+  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell' })
   const page = await browser.newPage({ viewport: { width: 1440, height: 860 }, reducedMotion: 'reduce' })
   page.setDefaultTimeout(120_000)
   async function take(name, colorScheme, screen, ready) {

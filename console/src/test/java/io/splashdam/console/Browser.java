@@ -17,7 +17,7 @@ import java.util.Objects;
  * are skipped without Chromium, Node, or playwright-core and axe-core on {@code NODE_PATH}.
  */
 public final class Browser implements AutoCloseable {
-    private static final String CHROMIUM = System.getenv().getOrDefault("CHROMIUM", "/usr/bin/chromium");
+    private static final String CHROMIUM = System.getenv().getOrDefault("CHROMIUM", "/usr/bin/chromium-headless-shell");
 
     /** Ends when this JVM closes its input. */
     private static Process driver;

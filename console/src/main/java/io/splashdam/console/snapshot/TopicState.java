@@ -24,7 +24,9 @@ public record TopicState(TopicImage image, Map<Integer, Replica> leaders, double
         return name.startsWith("__")
                 || name.endsWith("-changelog")
                 || name.endsWith(REPARTITION)
-                || name.contains("-splashdam-");
+                || name.endsWith("-store-definitions")
+                || name.endsWith("-connect-offsets")
+                || name.endsWith("-splashdam-reset");
     }
 
     /** Returns the number of offsets, which includes transaction markers and the gaps of compaction. */

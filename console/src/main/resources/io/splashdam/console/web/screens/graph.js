@@ -98,7 +98,7 @@ function Card({ isChosen, onClick, ...card }) {
   return html`<button class="box ${isTopic ? 'round' : ''} ${toneOf(card)}" aria-pressed=${isChosen} title="${name} ${line}" onClick=${onClick}
     style=${rectangle(at.x - WIDTH / 2, at.y - HEIGHT / 2, WIDTH, HEIGHT)}>
     ${level && html`<svg class="pool" viewBox="0 0 146 78" aria-hidden="true">
-      <path d="M-2,${78 - level * 78}q18,-5 37.5,0t37.5,0t37.5,0t37.5,0V82H-2Z"/>
+      <path d="M-2,${70 - level * 70}q18,-5 37.5,0t37.5,0t37.5,0t37.5,0V82H-2Z"/>
     </svg>`}
     <b>${name}</b>
     <small>${[name !== method ? method : !note && line, note].filter(Boolean).join(' · ')}</small>

@@ -79,7 +79,8 @@ function Stores({ application, stores, nodes, params: { store = stores[0]?.name,
     setParams({ key: event.target.elements.key.value, next: null })
   }
   const columns = ([first = {}]) => Object.keys(first).map(name => ({
-    title: words(name), class: name === 'value' ? 'wrap' : null, cell: row => row[name]
+    title: words(name), class: name === 'value' ? 'wrap' : null,
+    cell: row => ['start', 'end', 'validFrom'].includes(name) ? timestamp(Number(row[name])) : row[name]
   }))
   return html`
     <${Table} label="stores" rows=${stores} columns=${STORE_COLUMNS} id=${row => row.name} selected=${store} empty="It has no stores."/>
