@@ -27,7 +27,7 @@ final class DeadLetters {
 
     private static final int MAX_TOPICS = 200;
     private static final long MAX_WAIT_MS = 3_000;
-    private static final long CATCH_UP_MS = 1_000;
+    private static final long CATCH_UP_MS = 600;
 
     private final Broker broker;
     private final Readers readers;
@@ -62,14 +62,14 @@ final class DeadLetters {
                 : problem;
     }
 
-    /** Reads what has changed. Discovery and indexing each take about {@code maxMs} at most. */
+    /** Reads what has changed. The search for further topics takes about {@code maxMs} at most. */
     void refresh(Snapshot snapshot, long maxMs) {
         lock.lock();
         try {
             List<TopicState> topics = discovery.update(snapshot, Readers.timer(maxMs));
             Stream.of(indexes, versions, summaries)
                     .forEach(map -> map.keySet().removeIf(id -> broker.image().topic(id) == null));
-            BooleanSupplier hasTime = Readers.timer(maxMs);
+            BooleanSupplier hasTime = Readers.timer(CATCH_UP_MS);
             topics.stream().limit(MAX_TOPICS).forEach(topic -> updateIfChanged(topic, snapshot, hasTime));
             problem = topics.size() > MAX_TOPICS
                     ? "Only the first " + MAX_TOPICS + " dead letter topics are examined."

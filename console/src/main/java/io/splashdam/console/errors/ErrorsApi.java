@@ -34,7 +34,7 @@ import org.apache.kafka.common.KafkaException;
 /** Serves the routes for dead letters, and reports open ones as findings. Thread-safe. */
 public final class ErrorsApi implements Check, AutoCloseable {
     private static final RepeatLog log = RepeatLog.of(ErrorsApi.class);
-    private static final long CHECK_MS = 20;
+    private static final long CHECK_MS = 10;
     private static final long REQUEST_MS = 200;
     private static final long MAX_WAIT_MS = 1_000;
 

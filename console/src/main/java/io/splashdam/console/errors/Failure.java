@@ -76,7 +76,11 @@ record Failure(String exception, String message, String topic, int partition, lo
 
     /** Returns the message without the parts that differ between records with the same error. */
     String pattern() {
-        return VARIABLE.matcher(message.lines().findFirst().orElse("")).replaceAll("…");
+        String line = message.lines().findFirst().orElse("");
+        // The JVM quotes code in these messages, not data.
+        return exception.endsWith("NullPointerException") && line.startsWith("Cannot ")
+                ? line
+                : VARIABLE.matcher(line).replaceAll("…");
     }
 
     /** Returns why the headers alone rule out a replay, or an empty text. */

@@ -40,7 +40,8 @@ final class Replay {
         this.broker = broker;
         this.letters = readers.open(topic);
         this.target = target;
-        this.originals = readers.open(target);
+        // The pauses of the other reader cover the work of both.
+        this.originals = new TopicReader(broker, target, () -> {});
         this.selection = selection;
     }
 

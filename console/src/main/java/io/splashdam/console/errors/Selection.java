@@ -29,9 +29,10 @@ record Selection(
         if ((letter == null) == (ends == null)) {
             throw Refusal.badRequest("The request requires either ends or letter.");
         }
-        if (value != null && (letter == null || Content.Input.parse(value, "value") == null)) {
-            throw Refusal.badRequest("An edited value requires a text and a single letter.");
+        if (value != null && letter == null) {
+            throw Refusal.badRequest("An edited value requires a single letter.");
         }
+        Content.Input.parse(value, "value");
         if (!topicId.equals(topic.id())) {
             throw Refusal.conflict("The topic has been deleted and created again.");
         }

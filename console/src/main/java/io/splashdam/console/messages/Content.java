@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Content(String format, String text, int bytes, boolean isCut) {
     /** Holds a text that a user has entered. */
-    public record Input(@Nullable String format, @Nullable String text) {
+    public record Input(@Nullable String format, String text) {
         /** Returns the bytes, or refuses the request with a sentence about {@code part}. */
         public static byte @Nullable [] parse(@Nullable Input input, String part) {
-            if (input == null || input.text == null) {
+            if (input == null) {
                 return null;
             }
             byte[] bytes = formatNamed(input.format).parse(input.text);

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the records of a topic. Methods throw {@link UnavailableException} if a partition has no usable leader. */
 public final class TopicReader {
+    private static final int REST_OFFSETS = 128;
     private static final String DAMAGED = "the log is damaged";
     private static final String TOO_LARGE = "a batch is larger than the " + (LeaderLogs.MAX_BATCH_BYTES >> 20)
             + " MB that the console reads with this heap";
@@ -46,7 +47,7 @@ public final class TopicReader {
         }
     }
 
-    /** Creates a reader that calls {@code rest} after each batch. */
+    /** Creates a reader that calls {@code rest} after each batch, and within large ones. */
     public TopicReader(Broker broker, TopicImage topic, Runnable rest) {
         this.logs = new LeaderLogs(broker, topic);
         this.rest = rest;
@@ -169,6 +170,9 @@ public final class TopicReader {
                 if (cursor.record().offset() >= from) {
                     visitor.onRecord(cursor.record(), outcome);
                     next = cursor.record().offset() + 1;
+                    if (next % REST_OFFSETS == 0) {
+                        rest.run();
+                    }
                 }
             }
         } catch (MalformedBatchException e) {

@@ -2,6 +2,7 @@ package io.splashdam.console.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicImage;
@@ -10,12 +11,14 @@ import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.Compression;
 import io.splashdam.console.filter.Filter;
 import io.splashdam.console.filter.Format;
+import io.splashdam.console.messages.Records;
 import io.splashdam.console.read.Gap;
 import io.splashdam.console.read.TopicReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +43,7 @@ class SearchTest {
 
     @BeforeEach
     void open() {
-        node = Splashdam.open(directory);
+        node = Splashdam.open(directory, Map.of("log.cleaner.backoff.ms", "20"));
         node.client().createTopic("t", 3, Map.of("durability", "os"));
     }
 
@@ -190,6 +193,24 @@ class SearchTest {
         long skipped = gaps().stream().mapToLong(gap -> gap.to() - gap.from()).sum();
         assertThat(skipped).isBetween(10L, 20L);
         assertThat(sum(Progress::matches)).isEqualTo(1_000 - skipped);
+    }
+
+    @Test
+    void theGapsOfCompactionAreCrossed() {
+        node.client().deleteTopic("t");
+        node.client()
+                .createTopic(
+                        "t", 3, Map.of("durability", "os", "cleanup.policy", "compact", "segment.bytes", "1048576"));
+        Records.append(node, "t", 0, "first", "needle");
+        for (int i = 0; i < 1_100; i++) {
+            Records.append(node, "t", 0, "same", "x".repeat(1_000));
+        }
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Records.read(node, "t", 0).size() < 200);
+
+        assertThat(search(query("needle"), 100, () -> {})).containsExactly(new Search.Match(0, 0));
+        assertThat(sum(Progress::searched)).isEqualTo(Records.read(node, "t", 0).size());
+        assertThat(gaps()).isEmpty();
     }
 
     @Test

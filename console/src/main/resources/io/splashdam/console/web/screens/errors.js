@@ -27,7 +27,8 @@ export default function Errors({ path: [only], params }) {
         ${result && html`<${Result} ...${result} onRequest=${setRequest}/>`}
         <${Loaded} poll=${poll}>${({ problem }) => html`
           ${problem && html`<p class="notice slow">${problem}</p>`}
-          ${topics.map(each => html`<${Source} key=${each.topic} source=${each} isOnly=${only} selected=${group} onRequest=${setRequest}/>`)}
+          ${topics.map(each => html`
+            <${Source} key=${each.topic} source=${each} isOnly=${only} selected=${group} onRequest=${setRequest}/>`)}
           ${!topics.length && !problem && html`<p class="empty">
             No dead letters were found.<br/>
             Applications and connectors write failed records to the topic in <code>errors.dead.letter.queue.topic.name</code>.
@@ -42,10 +43,12 @@ export default function Errors({ path: [only], params }) {
 function Source({ source, isOnly, selected, onRequest }) {
   const { topic, groups, unexamined, problem } = source
   const shown = isOnly ? groups : groups.slice(0, MAX_GROUPS_IN_OVERVIEW)
-  return html`<h2>${topicLink(topic)} <span class="dim">${source.count ? count(source.count, 'dead letter') : 'no open dead letters'}</span></h2>
+  return html`<h2>${topicLink(topic)} <span class="dim">
+    ${source.count ? count(source.count, 'dead letter') : 'no open dead letters'}</span></h2>
     ${problem && html`<p class="notice slow">${problem}</p>`}
-    ${unexamined > 0 && html`<p class="dim">Up to ${number(unexamined)} more are not listed yet. They follow as these are handled.</p>`}
-    ${shown.map(group => html`<${Group} key=${group.id} source=${source} group=${group} isOpen=${group === selected} onRequest=${onRequest}/>`)}
+    ${unexamined > 0 && html`<p class="dim">Up to ${number(unexamined)} more are not listed yet.</p>`}
+    ${shown.map(group => html`
+      <${Group} key=${group.id} source=${source} group=${group} isOpen=${group === selected} onRequest=${onRequest}/>`)}
     ${groups.length > shown.length && html`<p class="note"><a href=${href(path`errors/${topic}`)}>All ${groups.length} errors</a></p>`}`
 }
 
@@ -79,13 +82,15 @@ function Example({ source, group, wanted, onRequest }) {
       </span>
     </div>
     <${Loaded} poll=${poll}>${({ message }) => html`
-      <${Letter} topic=${source.topic} cause=${cause} message=${message} onAction=${action => onRequest({ action, source, group, message })}/>`}
+      <${Letter} topic=${source.topic} cause=${cause} message=${message}
+        onAction=${action => onRequest({ action, source, group, message })}/>`}
     <//>
   </div></aside>`
 }
 
 function Letter({ topic, cause, message, onAction }) {
-  const header = name => message.headers.findLast(each => each.name.match(`^__(streams|connect)\\.errors\\.(exception\\.)?${name}$`))?.value?.text
+  const header = name => message.headers
+    .findLast(each => each.name.match(`^__(streams|connect)\\.errors\\.(exception\\.)?${name}$`))?.value?.text
   const at = (name, { partition, offset }) => topicLink(name, { partition, offset }, `${name}-${partition}, offset ${offset}`)
   const origin = cause.obstacle ? header('place') : at(cause.topic, { partition: header('partition'), offset: header('offset') })
   return html`<p>${header('message')}</p>

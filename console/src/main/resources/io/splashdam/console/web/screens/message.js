@@ -36,7 +36,8 @@ export function Value({ content }) {
   const isFormatted = content?.format === 'json' && content.text.length < MAX_FORMATTED_CHARS
   const shown = useMemo(() => isFormatted ? indent(content.text) : preview(content), [content?.text, content?.format])
   return html`<pre class="content" tabindex="0">${shown}</pre>
-    ${content?.isCut && html`<p class="dim">This is the beginning of ${bytes(content.bytes)}. <code>splashdam consume</code> prints all.</p>`}`
+    ${content?.isCut && html`<p class="dim">
+      This is the beginning of ${bytes(content.bytes)}. <code>splashdam consume</code> prints all.</p>`}`
 }
 
 const folded = content => content?.text.length > MAX_SHORT_CHARS
@@ -93,5 +94,6 @@ function Copy({ text, children }) {
     setCopied(document.execCommand('copy'))
     removeEventListener('copy', write)
   }
-  return html`<button class="act" disabled=${!text} onClick=${copy} onBlur=${() => setCopied(false)}>${children}${isCopied && ' ✓'}</button>`
+  return html`<button class="act" disabled=${!text} onClick=${copy}
+    onBlur=${() => setCopied(false)}>${children}${isCopied && ' ✓'}</button>`
 }

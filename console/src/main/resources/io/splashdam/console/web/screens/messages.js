@@ -66,12 +66,12 @@ const matchCount = matches => `${number(matches)} ${matches === 1 ? 'match' : 'm
 
 function TailStatus({ tail }) {
   const { totals: { searched, matches }, skipped, isWaiting, error } = tail
-  const arrived = count(searched, 'new message')
+  const arrived = count(searched, 'new message'), moment = tail.query.uncommitted ? 'arrive' : 'are committed'
   return html`<p>
     ${tail.query.where ? html`<b>${matchCount(matches)}</b> in ${arrived}` : html`<b>${arrived}</b>`}
     ${skipped > 0 && html`, <span class="slow">up to ${rough(skipped)} skipped</span>`}<br/>
     ${error ? html`<button class="link" onClick=${() => tail.run()}>Continue</button> · stopped`
-      : html`<span class="dim">${isWaiting ? 'Paused while you look at the rows' : `Showing the newest ${PAGE} as they arrive`}</span>`}
+      : html`<span class="dim">${isWaiting ? 'Paused while you look at the rows' : `The newest ${PAGE}, as they ${moment}`}</span>`}
   </p>`
 }
 
@@ -84,17 +84,22 @@ function Histogram({ reading: { histogram: { widthMs, counts }, totals, remainin
   return html`<div class="histogram" role="img" aria-label="Matches from ${time(fromMs)} to ${time(toMs)}">
     ${isCounting && remaining > 0 && html`<small style=${{ flexGrow: remaining }}>not searched yet</small>`}
     <div style=${{ flexGrow: totals.searched }}>
-      <div class="buckets">${bars.map(ms => html`<i style=${{ height: height(ms) }} title="${time(ms)}: ${number(counts.get(ms))}"/>`)}</div>
+      <div class="buckets">${bars.map(ms => html`
+        <i style=${{ height: height(ms) }} title="${time(ms)}: ${number(counts.get(ms))}"/>`)}</div>
       <div class="axis"><span>${time(fromMs)}</span><span>${toMs > fromMs && time(toMs)}</span></div>
     </div>
   </div>`
 }
 
+function extentOf({ from, to }) {
+  if (to < 0) return 'searched'
+  return to - from === 1 ? `searched at offset ${from}` : `fully searched between the offsets ${from} and ${to - 1}`
+}
+
 /** Says what the result does not cover. */
 function Omissions({ reading: { gaps, totals: { notJson, uncommitted } } }) {
   return (gaps.size > 0 || notJson > 0 || uncommitted > 0) && html`<div class="notice omissions ${gaps.size ? 'slow' : ''}">
-    ${[...gaps.values()].slice(0, MAX_GAPS).map(({ partition, from, to, reason }) => html`
-      <p>Partition ${partition} was not ${to < 0 ? 'searched' : `fully searched between the offsets ${from} and ${to - 1}`}: ${reason}.</p>`)}
+    ${[...gaps.values()].slice(0, MAX_GAPS).map(gap => html`<p>Partition ${gap.partition} was not ${extentOf(gap)}: ${gap.reason}.</p>`)}
     ${gaps.size > MAX_GAPS && html`<p>${count(gaps.size - MAX_GAPS, 'more part')} could not be searched.</p>`}
     ${notJson > 0 && html`<p>Not JSON, and therefore without fields: ${count(notJson, 'message')}. A search for text includes them.</p>`}
     ${uncommitted > 0 && html`<p>
@@ -122,13 +127,15 @@ function Rows({ reading, params }) {
   const none = reading.isCounting ? 'No message matches.' : 'There are no messages.'
   return html`<${Table} label="messages" columns=${columns.filter(Boolean)} rows=${rows} id=${row => `${row.partition}/${row.offset}`}
       selected="${params.partition}/${params.offset}" tone=${row => ({ ABORTED: 'bad', OPEN: 'slow' })[row.transaction]}
-      empty=${error || isStopped || reading.gaps.size ? '' : params.tail ? 'Waiting for messages…' : isRunning === false ? none : 'Searching…'}/>
+      empty=${error || isStopped || reading.gaps.size ? ''
+        : params.tail ? 'Waiting for messages…' : isRunning === false ? none : 'Searching…'}/>
     ${isChoosing && html`<${ColumnChoice} fields=${fields} onClose=${() => setChoosing(false)}/>`}`
 }
 
 function ColumnChoice({ fields, onClose }) {
   const [text, setText] = useState(fields.join(', '))
-  return html`<${Dialog} title="Columns" confirm="Show" onConfirm=${() => setParams({ columns: text.trim() || NO_COLUMNS })} onClose=${onClose}>
+  return html`<${Dialog} title="Columns" confirm="Show"
+    onConfirm=${() => setParams({ columns: text.trim() || NO_COLUMNS })} onClose=${onClose}>
     <label>Fields of the value<input value=${text} onInput=${event => setText(event.target.value)}/></label>
     <p class="dim">For example <code>total, customer.name, lines[0].article</code>. Without fields, the whole value is shown.</p>
   <//>`

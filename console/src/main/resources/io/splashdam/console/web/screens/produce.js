@@ -45,9 +45,11 @@ export function Produce({ topic, message = { value: { format: 'text', text: '' }
     <${Editor} label="Key" rows="1" content=${key} onChange=${content => change({ key: content })}/>
     <${Editor} label="Value" rows="8" content=${value} onChange=${content => change({ value: content })}/>
     ${headers.map((header, index) => html`<div class="editor">
-      <label>Header<input required size="10" value=${header.name} onInput=${event => changeHeader(index, { name: event.target.value })}/></label>
+      <label>Header<input required size="10" value=${header.name}
+        onInput=${event => changeHeader(index, { name: event.target.value })}/></label>
       <${Editor} label="Header value" rows="1" content=${header.value} onChange=${content => changeHeader(index, { value: content })}/>
-      <button type="button" class="act" aria-label="Remove header" onClick=${() => change({ headers: headers.toSpliced(index, 1) })}>✕</button>
+      <button type="button" class="act" aria-label="Remove header"
+        onClick=${() => change({ headers: headers.toSpliced(index, 1) })}>✕</button>
     </div>`)}
     <div class="editor">
       <label>Partition

@@ -55,7 +55,8 @@ export function QueryBar({ topic, params, error, onSearch }) {
       </div>
       <select aria-label="Time range" disabled=${tail} value=${from || to ? 'chosen' : minutes} onChange=${chooseRange}>
         ${RANGES.map(([value, text]) => html`<option value=${value}>${text}</option>`)}
-        ${(from || to) && html`<option value="chosen">${from && `From ${minute(Number(from))}`} ${to && `until ${minute(Number(to))}`}</option>`}
+        ${(from || to) && html`
+          <option value="chosen">${from && `From ${minute(Number(from))}`} ${to && `until ${minute(Number(to))}`}</option>`}
         <option value="other">Other…</option>
       </select>
       <button type="button" class="act" onClick=${() => setDialog({ Open: Options })}>

@@ -27,10 +27,12 @@ export function Confirmation({ request, onProgress, onClose }) {
       onProgress({ request: { ...request, value }, totals, refused })
     } while (next && isOpen.current)
   }
-  return html`<${Dialog} title="${words(action)} ${count(unverified ?? (message ? 1 : group.count), 'dead letter')}" confirm=${words(action)}
+  return html`<${Dialog} title="${words(action)} ${count(unverified ?? (message ? 1 : group.count), 'dead letter')}"
+    confirm=${words(action)}
     isDangerous=${!isReplay || unverified} isDisabled=${isReplay && !audience.data} onConfirm=${run} onClose=${onClose}>
     ${isReplay
-      ? html`<${Loaded} poll=${audience}>${data => html`<${Consequences} topic=${group.cause.topic} unverified=${unverified} ...${data}/>`}<//>`
+      ? html`<${Loaded} poll=${audience}>${data => html`
+        <${Consequences} topic=${group.cause.topic} unverified=${unverified} ...${data}/>`}<//>`
       : html`<p>Dismissed records stay in <b>${topic}</b>, but disappear from this screen for all users. This cannot be undone.</p>`}
     ${isReplay && message && !message.value?.isCut && html`
       <${Editor} label="Value" rows="8" hasNull=${!message.value} content=${value ?? inputOf(message.value)} onChange=${setValue}/>`}
@@ -44,7 +46,8 @@ function Consequences({ topic, unverified, groups, hiddenGroups, compacted }) {
     <p>Each record is appended once to its original partition of <b>${topic}</b>, with its key and headers.
       ${unverified ? ' It gets the current time.' : ' It keeps its timestamp, so a window that has closed drops it as late.'}</p>
     <p class="notice ${readers.length > 1 ? 'slow' : ''}">
-      ${readers.length ? html`All readers of ${topic} receive it again: <b>${readers.join(', ')}</b>.` : `No group is known to read ${topic}.`}
+      ${readers.length ? html`All readers of ${topic} receive it again: <b>${readers.join(', ')}</b>.`
+        : `No group is known to read ${topic}.`}
     </p>
     ${compacted && html`<p class="notice slow">The topic is compacted, so the record replaces any newer value of its key.</p>`}
     ${unverified && html`<p class="notice slow">

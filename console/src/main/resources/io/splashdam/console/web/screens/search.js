@@ -3,6 +3,7 @@ import { post } from '../lib/api.js'
 import { path } from '../lib/route.js'
 
 export const PAGE = 100
+const MIN_BARS = 16
 const MAX_BARS = 120
 const POLL_MS = 1000
 const MAX_SLICES_PER_POLL = 8
@@ -60,8 +61,9 @@ class Reading {
     for (const name in this.totals) this.totals[name] += progress[name]
     const buckets = [...this.histogram.counts, ...counts.map((count, index) => [fromMs + index * widthMs, count])]
     const times = buckets.map(([ms]) => ms), sums = new Map()
+    const share = this.isCounting ? this.totals.searched / (this.totals.searched + this.remaining || 1) : 1
     let width = Math.max(widthMs, this.histogram.widthMs)
-    while (Math.max(...times) - Math.min(...times) > width * MAX_BARS) width *= 2
+    while (Math.max(...times) - Math.min(...times) > width * Math.max(MIN_BARS, share * MAX_BARS)) width *= 2
     for (const [ms, count] of buckets) sums.set(ms - ms % width, (sums.get(ms - ms % width) ?? 0) + count)
     this.histogram = { widthMs: width, counts: sums }
   }

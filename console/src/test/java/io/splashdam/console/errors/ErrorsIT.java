@@ -1,0 +1,284 @@
+package io.splashdam.console.errors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.NodeBuilder;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.console.Api;
+import io.splashdam.console.Browser;
+import io.splashdam.console.messages.Records;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Retry;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ErrorsIT {
+    private static final String REPLAY = "errors/dead/replay";
+
+    @TempDir
+    Path directory;
+
+    private Splashdam node;
+    private Api api;
+
+    @BeforeEach
+    void open() {
+        use(Splashdam.open(directory.resolve("single"), Records.WITH_ACLS));
+    }
+
+    private void use(Splashdam opened) {
+        node = opened;
+        List.of("orders", "dead", "paid").forEach(topic -> node.client().createTopicIfAbsent(topic, 2, Map.of()));
+        api = new Api(node.console(0));
+    }
+
+    @AfterEach
+    void close() {
+        node.close();
+    }
+
+    private KafkaStreams start(Function<KStream<String, String>, KStream<String, String>> steps) {
+        var builder = new StreamsBuilder();
+        steps.apply(builder.stream("orders")).to("paid");
+        StreamsConfig config = StreamsConfig.of("checkout")
+                .with("state.dir", directory.resolve("state"))
+                .with("default.key.serde", Serdes.StringSerde.class)
+                .with("default.value.serde", Serdes.StringSerde.class)
+                .with("processing.exception.handler", "continue")
+                .with("errors.dead.letter.queue.topic.name", "dead");
+        var application = new KafkaStreams(builder.build(), config, Embedded.on(node));
+        application.start();
+        return application;
+    }
+
+    /** Writes an order, and its dead letter as Kafka Connect does. */
+    private void fail(String key) {
+        letter(key, Records.append(node, "orders", 1, key, "v", "trace=1"));
+    }
+
+    private void letter(String key, long offset) {
+        Records.append(
+                node,
+                "dead",
+                0,
+                key,
+                "v",
+                "trace=1",
+                "__connect.errors.topic=orders",
+                "__connect.errors.partition=1",
+                "__connect.errors.offset=" + offset,
+                "__connect.errors.exception.message=Row " + UUID.randomUUID() + " of '" + key + "' is invalid");
+    }
+
+    /** Waits until this many letters are open, and selects the first group. */
+    private static Map<String, Object> select(Api from, int count) {
+        JsonNode topic = await().atMost(Duration.ofMinutes(1))
+                .pollDelay(Duration.ZERO)
+                .until(
+                        () -> from.get("errors").json().at("/topics/0"),
+                        each -> each.path("count").asInt(-1) == count);
+        return new HashMap<>(
+                Map.of("topicId", topic.get("topicId"), "group", topic.at("/groups/0/id"), "ends", topic.get("ends")));
+    }
+
+    private List<String> all(String topic) {
+        return Stream.of(0, 1)
+                .flatMap(partition -> Records.read(node, topic, partition).stream())
+                .toList();
+    }
+
+    private void awaitRecords(String topic, int count) {
+        await().atMost(Duration.ofMinutes(1)).until(() -> all(topic).size() >= count);
+    }
+
+    @Test
+    void theDeadLettersOfAnApplicationAreReplayedInTheBrowser() {
+        Browser.require();
+        var divisor = new AtomicInteger();
+        List.of("1", "2", "three").forEach(value -> Records.append(node, "orders", 1, "k", value, "trace=1"));
+        try (KafkaStreams application =
+                start(orders -> orders.mapValues(value -> "" + Integer.parseInt(value) / divisor.get()))) {
+            awaitRecords("dead", 3);
+            divisor.set(1);
+            try (Browser browser = Browser.open(api.console(), "errors")) {
+                browser.run("await page.getByText('NumberFormatException').click()");
+                browser.see("Integer.parseInt", "aside").checkAccessibility();
+                assertThat(api.get("overview").body()).contains("3 records failed with 2 different errors");
+
+                browser.click("Edit and replay…").see("checkout", "dialog").run("await page.fill('textarea', '3')");
+                browser.click("Replay").see("2 open dead letters");
+                browser.click("Replay…").run("await page.dblclick('dialog .main')");
+                browser.see("Replayed 2 dead letters to orders").see("no open dead letters");
+            }
+            awaitRecords("paid", 3);
+        }
+        assertThat(Records.read(node, "orders", 1)).hasSize(6);
+        assertThat(all("paid")).containsExactly("k=3[trace]", "k=1[trace]", "k=2[trace]");
+    }
+
+    @Test
+    void anIntermediateRecordOfARetryIsNotReplayed() {
+        failAfter(orders -> orders.mapValues(value -> value + "!")
+                .retry(Retry.after(Duration.ofMillis(1)).withDeadLetters("dead"))
+                .mapValues(ErrorsIT::parse));
+
+        assertThat(api.post(REPLAY, select(api, 1)).json().get("refused").toString())
+                .contains("does not hold the original");
+        assertThat(all("orders")).hasSize(1);
+    }
+
+    @Test
+    void aRecordThatWasRepartitionedInMemoryIsNotReplayed() {
+        failAfter(orders -> orders.selectKey((key, value) -> value)
+                .groupByKey()
+                .reduce((a, b) -> b)
+                .toStream()
+                .mapValues(ErrorsIT::parse));
+
+        assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("repartitioning");
+    }
+
+    private static String parse(String value) {
+        return Integer.valueOf(value).toString();
+    }
+
+    private void failAfter(Function<KStream<String, String>, KStream<String, String>> steps) {
+        Records.append(node, "orders", 1, "k", "v");
+        try (KafkaStreams application = start(steps)) {
+            awaitRecords("dead", 1);
+        }
+    }
+
+    @Test
+    void eachOriginalIsReplayedOnceDespiteRepetitionsAndARestart() {
+        fail("a");
+        fail("b");
+        letter("a", 0);
+        Map<String, Object> seen = select(api, 3);
+        fail("late");
+
+        replayAtOnce(seen, api, api);
+        node.close();
+        open();
+        select(api, 1);
+
+        assertThat(api.post(REPLAY, seen).json().get("count").asInt()).isZero();
+        assertThat(all("orders"))
+                .containsExactly("a=v[trace]", "b=v[trace]", "late=v[trace]", "a=v[trace]", "b=v[trace]");
+    }
+
+    private static void replayAtOnce(Map<String, Object> selection, Api first, Api second) {
+        var other = CompletableFuture.supplyAsync(() -> second.post(REPLAY, selection));
+        assertThat(List.of(first.post(REPLAY, selection), other.join()))
+                .allMatch(each -> each.status() == 200 || each.status() == 503);
+    }
+
+    @Test
+    void aDismissalDoesNotApplyToANewTopicWithTheSameName() {
+        fail("a");
+        Map<String, Object> old = select(api, 1);
+        api.post("errors/dead/dismiss", old).json();
+        select(api, 0);
+
+        node.client().deleteTopic("dead");
+        node.client().createTopic("dead", 2, Map.of());
+        fail("b");
+
+        select(api, 1);
+        api.post(REPLAY, old).error(409);
+        assertThat(all("orders")).hasSize(2);
+    }
+
+    @Test
+    void aLetterWithoutItsOriginalRequiresConsent() {
+        fail("a");
+        node.client().deleteRecordsBefore("orders", 1, 1).join();
+        Map<String, Object> selection = select(api, 1);
+
+        assertThat(api.post(REPLAY, selection).json().get("unverified").asInt()).isOne();
+        selection.put("unverified", true);
+        api.post(REPLAY, selection).json();
+
+        assertThat(all("orders")).containsExactly("a=v[trace]");
+    }
+
+    @Test
+    void theTopicInAHeaderRequiresItsOwnPermission() {
+        fail("a");
+        Map<String, Object> selection = select(api, 1);
+
+        Records.allow(node, AclOperation.READ, "orders");
+        assertThat(api.post(REPLAY, selection).error(401)).contains("WRITE on the topic orders");
+        Records.allow(node, AclOperation.DESCRIBE, "dead");
+        assertThat(api.post(REPLAY, selection).error(401)).contains("READ on the topic dead");
+        assertThat(api.get("errors").body() + api.get("overview").body()).doesNotContain("is invalid");
+        Records.allow(node, AclOperation.READ, "dead");
+        api.post("errors/dead/dismiss", selection).error(401);
+        selection.put("value", Map.of("text", "for a whole group"));
+        api.post(REPLAY, selection).error(400);
+
+        assertThat(all("orders")).hasSize(1);
+    }
+
+    @Test
+    @Tag("soak")
+    void twoNodesReplayEachLetterOnceAndSearchAllPartitions() throws IOException {
+        node.close();
+        use(member(1).quorum("1@" + freeAddress()).open());
+        try (Splashdam second = member(2).join(node.listen(0)).open()) {
+            var other = new Api(second.console(0));
+            for (int round = 1; round <= 10; round++) {
+                fail("k" + round);
+                select(other, 1);
+                Map<String, Object> selection = select(api, 1);
+                replayAtOnce(selection, api, other);
+                other.post(REPLAY, selection).json();
+                select(api, 0);
+                select(other, 0);
+                awaitRecords("orders", 2 * round);
+                assertThat(all("orders")).hasSize(2 * round);
+            }
+            assertThat(other.post("topics/orders/search", Map.of("partitions", List.of(1), "where", "key = k3"))
+                            .json()
+                            .findValuesAsText("transaction"))
+                    .containsExactly("COMMITTED", "NONE");
+
+            node.close();
+            assertThat(other.post("topics/orders/search", "{}").json().at("/progress/gaps"))
+                    .hasSize(2);
+        }
+    }
+
+    private NodeBuilder member(int id) throws IOException {
+        return Splashdam.node(directory.resolve("node-" + id)).id(id).listen(freeAddress());
+    }
+
+    private static String freeAddress() throws IOException {
+        try (var socket = new ServerSocket(0)) {
+            return "127.0.0.1:" + socket.getLocalPort();
+        }
+    }
+}
