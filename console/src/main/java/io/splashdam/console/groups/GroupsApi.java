@@ -181,7 +181,8 @@ public final class GroupsApi {
         if (group == null) {
             throw snapshot.isComplete()
                     ? Refusal.notFound("There is no group " + id + ".")
-                    : Refusal.unavailable("None of the nodes that respond has the group " + id + ".");
+                    : Refusal.unavailable(
+                            "The reports of the nodes are incomplete, and none has the group " + id + ".");
         }
         return visiblePart(call, group);
     }

@@ -6,6 +6,8 @@ import io.splashdam.console.http.Listing;
 import io.splashdam.console.http.Permission;
 import io.splashdam.console.http.Routes;
 import io.splashdam.console.http.User;
+import io.splashdam.console.report.NodeReport;
+import io.splashdam.console.report.NodeState;
 import io.splashdam.console.snapshot.Snapshot;
 import io.splashdam.console.watch.Change;
 import io.splashdam.console.watch.Finding;
@@ -85,10 +87,7 @@ public final class OverviewApi {
         List<String> missing = snapshot.isComplete()
                 ? List.of()
                 : snapshot.nodes().stream()
-                        .filter(node -> node.report() == null)
-                        .map(node -> user.allows(Permission.CLUSTER)
-                                ? node.silence()
-                                : "Node " + node.id() + " has not reported.")
+                        .flatMap(node -> missing(node, user).stream())
                         .toList();
         return new Status(
                 snapshot.image().clusterId(),
@@ -98,6 +97,18 @@ public final class OverviewApi {
                 user.isReadOnly(),
                 badges,
                 missing);
+    }
+
+    private static Optional<String> missing(NodeState node, User user) {
+        NodeReport report = node.report();
+        if (report == null) {
+            return Optional.of(
+                    user.allows(Permission.CLUSTER) ? node.silence() : "Node " + node.id() + " has not reported.");
+        }
+        return report.omitted() == 0
+                ? Optional.empty()
+                : Optional.of("Node " + node.id() + " has left out " + report.omitted()
+                        + " of its groups and transactions, because its heap is too small or their ids are too long.");
     }
 
     private Overview overview(Snapshot snapshot, User user) {

@@ -83,7 +83,11 @@ public final class AdminReports implements AutoCloseable {
     }
 
     private NodeReport create(int node) {
+        Room room = new Room(broker.image());
+        List<OpenTransaction> transactions = transactions(node);
+        transactions.removeIf(each -> !room.take(each.id(), each.partitions().size()));
         List<Group> groups = groups(node);
+        groups.removeIf(each -> !room.take(each.id(), each.offsets().size()));
         Collection<LogDirDescription> directories = await(
                         node, admin().describeLogDirs(List.of(node)).allDescriptions())
                 .getOrDefault(node, Map.of())
@@ -102,10 +106,11 @@ public final class AdminReports implements AutoCloseable {
                 List.of(),
                 replicas,
                 groups,
-                transactions(node),
+                transactions,
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                room.omitted());
     }
 
     private List<Replica> replicas(int node, Collection<LogDirDescription> directories) {

@@ -21,6 +21,7 @@ import io.splashdam.console.report.NodeReport.Producer;
 import io.splashdam.console.report.NodeReport.Replica;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -35,8 +36,10 @@ public record LocalReport(Site site, @Nullable Broker broker) {
         if (broker == null) {
             return NodeReport.withoutBroker(site.instanceReports(), site.connectorReports());
         }
+        Room room = new Room(broker.image());
+        List<OpenTransaction> transactions = transactions(broker, room);
         // The committed offsets are read before the high watermarks, which are then never below them.
-        List<Group> groups = groups(broker.groups());
+        List<Group> groups = groups(broker.groups(), room);
         ControlPlane controlPlane = broker.controlPlane();
         return new NodeReport(
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
@@ -46,13 +49,14 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                 broker.producerTraffic().latency().counts(),
                 broker.partitions().all().stream().map(LocalReport::replica).toList(),
                 groups,
-                transactions(broker),
+                transactions,
                 broker.producerTraffic().read().entrySet().stream()
                         .map(each -> new Producer(
                                 each.getKey().clientId(), each.getKey().topic(), each.getValue()))
                         .toList(),
                 site.instanceReports(),
-                site.connectorReports());
+                site.connectorReports(),
+                room.omitted());
     }
 
     private static DiskSpace space(Broker broker) {
@@ -78,10 +82,13 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                 damage.isSound() ? "" : damage.reason());
     }
 
-    private static List<Group> groups(GroupCoordinator coordinator) {
-        List<ListedGroup> listed = Waiting.resultOf(
-                        coordinator.admin().listGroups(Set.of(), Set.of()), "The group coordinator")
-                .groups();
+    private static List<Group> groups(GroupCoordinator coordinator, Room room) {
+        List<ListedGroup> listed =
+                Waiting.resultOf(coordinator.admin().listGroups(Set.of(), Set.of()), "The group coordinator")
+                        .groups()
+                        .stream()
+                        .sorted(Comparator.comparing(group -> group.state().equals("Empty")))
+                        .toList();
         List<Group> groups = new ArrayList<>();
         for (int from = 0; from < listed.size(); from += GROUPS_PER_STEP) {
             List<ListedGroup> step = listed.subList(from, Math.min(listed.size(), from + GROUPS_PER_STEP));
@@ -89,7 +96,10 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                     .map(group -> coordinator.fetchOffsets(FetchOffsetsRequest.of(group.groupId(), null)))
                     .toList();
             for (int i = 0; i < step.size(); i++) {
-                groups.add(group(step.get(i), Waiting.resultOf(responses.get(i), "The group coordinator")));
+                Group group = group(step.get(i), Waiting.resultOf(responses.get(i), "The group coordinator"));
+                if (room.take(group.id(), group.offsets().size())) {
+                    groups.add(group);
+                }
             }
         }
         return groups;
@@ -103,12 +113,14 @@ public record LocalReport(Site site, @Nullable Broker broker) {
         return new Group(group.groupId(), group.type(), group.state(), offsets);
     }
 
-    private static List<OpenTransaction> transactions(Broker broker) {
+    private static List<OpenTransaction> transactions(Broker broker, Room room) {
         List<OpenTransaction> open = new ArrayList<>();
         for (DescribedTransaction each : Waiting.resultOf(broker.transactions().list(), "The transaction coordinator")
                 .transactions()) {
             Transaction state = each.transaction();
-            if (state != null && state.isPending()) {
+            if (state != null
+                    && state.isPending()
+                    && room.take(each.transactionalId(), state.partitions().size())) {
                 open.add(new OpenTransaction(
                         each.transactionalId(),
                         broker.image().nodeId(),

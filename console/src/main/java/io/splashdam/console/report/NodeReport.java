@@ -12,6 +12,7 @@ import java.util.List;
  * @param timeMs when the counters were read. Only differences are meaningful
  * @param produceLatency the counts of the buckets of a {@code Histogram}
  * @param transactions those that are not complete
+ * @param omitted the number of groups and transactions for which there was no room
  */
 public record NodeReport(
         long timeMs,
@@ -24,7 +25,8 @@ public record NodeReport(
         List<OpenTransaction> transactions,
         List<Producer> producers,
         List<InstanceReport> instances,
-        List<ConnectorReport> connectors) {
+        List<ConnectorReport> connectors,
+        int omitted) {
     /**
      * Describes a replica.
      *
@@ -76,6 +78,7 @@ public record NodeReport(
                 List.of(),
                 List.of(),
                 instances,
-                connectors);
+                connectors,
+                0);
     }
 }

@@ -88,7 +88,7 @@ final class Applications {
             InstanceReport report = instance.report();
             inputs.addAll(report.inputs());
             growth += rates.ofGauge(
-                    "lag " + id + " " + report.instance(),
+                    List.of("lag", id, report.instance()),
                     report.timeMs(),
                     report.inputs().stream().mapToLong(Input::lag).sum());
         }
@@ -142,13 +142,14 @@ final class Applications {
                     continue;
                 }
                 operators.add(operator);
-                String key = report.application() + " " + report.instance() + " " + node.name();
+                List<?> key = List.of(report.application(), report.instance(), node.name());
                 if (operator.records() >= 0 && step.entries().contains(node.name())) {
-                    rate = plus(rate, rates.ofCounter("records " + key, report.timeMs(), operator.records()));
+                    rate = plus(rate, rates.ofCounter(List.of("records", key), report.timeMs(), operator.records()));
                 }
                 if (operator.busyMs() >= 0) {
                     busyThreads = plus(
-                            busyThreads, rates.ofCounter("busy " + key, report.timeMs(), operator.busyMs()) / 1_000);
+                            busyThreads,
+                            rates.ofCounter(List.of("busy", key), report.timeMs(), operator.busyMs()) / 1_000);
                 }
             }
         }

@@ -87,8 +87,7 @@ public final class Observer {
             // A further leadership changes the sum, but is not traffic.
             records.forEach((topic, led) -> topicRates.merge(
                     topic,
-                    rates.ofCounter(
-                            "topic " + node + " " + topic + " " + led.getCount(), report.timeMs(), led.getSum()),
+                    rates.ofCounter(List.of("topic", node, topic, led.getCount()), report.timeMs(), led.getSum()),
                     Double::sum));
         });
         Map<String, TopicState> topics = new TreeMap<>();
@@ -139,9 +138,9 @@ public final class Observer {
             lagMs = Math.max(lagMs, each.lagMs());
         }
         // The first commit for a partition is not progress, so the number of partitions is part of the key.
-        String key = topic.name() + " " + partitions.size() + " " + group.id();
-        double committed = slowRates.ofCounter("offsets " + key, monotonicMs, offsets);
-        double growth = slowRates.ofGauge("lag " + key, monotonicMs, lag);
+        List<?> key = List.of(group.id(), topic.name(), partitions.size());
+        double committed = slowRates.ofCounter(List.of("offsets", key), monotonicMs, offsets);
+        double growth = slowRates.ofGauge(List.of("lag", key), monotonicMs, lag);
         boolean keepsUp = lagMs < KEEPS_UP_MS && (committed > 0 || GroupState.hasMembers(group.state()));
         return new Reading(
                 topic.name(), keepsUp ? topic.rate() : committed, keepsUp ? 0 : growth, lag, lagMs, partitions);
@@ -152,7 +151,7 @@ public final class Observer {
         reports.forEach((node, report) -> {
             for (NodeReport.Producer each : report.producers()) {
                 String key = each.topic() + " " + each.clientId();
-                String counter = "producer " + node + " " + key;
+                List<?> counter = List.of("producer", node, each.topic(), each.clientId());
                 double rate = rates.ofCounter(counter, report.timeMs(), each.records());
                 if (slowRates.ofCounter(counter, report.timeMs(), each.records()) > 0) {
                     producers.merge(
@@ -179,8 +178,8 @@ public final class Observer {
                 id,
                 new ConnectorState(
                         each,
-                        rates.ofCounter("connector " + each.host() + " " + id, each.timeMs(), each.records()),
-                        slowRates.ofGauge("connector " + id, each.timeMs(), ConnectorState.lagOf(each)))));
+                        rates.ofCounter(List.of("connector", each.host(), id), each.timeMs(), each.records()),
+                        slowRates.ofGauge(List.of("connector", id), each.timeMs(), ConnectorState.lagOf(each)))));
         return connectors;
     }
 
@@ -193,7 +192,7 @@ public final class Observer {
         reports.forEach((node, report) -> {
             for (int i = 0; i < report.produceLatency().size(); i++) {
                 buckets[i] += slowRates.ofCounter(
-                        "latency " + node + " " + i,
+                        List.of("latency", node, i),
                         report.timeMs(),
                         report.produceLatency().get(i));
             }

@@ -3,15 +3,17 @@ package io.splashdam.console.snapshot;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Calculates how fast numbers change. Used by one thread at a time. */
 final class Rates {
     private final long windowMs;
-    private Map<String, Deque<Reading>> current = new HashMap<>();
-    private Map<String, Deque<Reading>> previous = new HashMap<>();
+    private Map<List<?>, Deque<Reading>> current = new HashMap<>();
+    private Map<List<?>, Deque<Reading>> previous = new HashMap<>();
 
-    private record Reading(long timeMs, long value) {}
+    /** Stands for all readings from {@code fromMs} to {@code timeMs}, so that a constant number takes little memory. */
+    private record Reading(long fromMs, long timeMs, long value) {}
 
     /** @param windowMs a rate covers at least this time, once the number has been read for so long */
     Rates(long windowMs) {
@@ -25,7 +27,7 @@ final class Rates {
     }
 
     /** Returns the rate of a counter. If it has decreased, it has been reset. */
-    double ofCounter(String key, long timeMs, long value) {
+    double ofCounter(List<?> key, long timeMs, long value) {
         Deque<Reading> known = previous.get(key);
         if (known != null && known.getLast().value() > value) {
             previous.remove(key);
@@ -34,20 +36,22 @@ final class Rates {
     }
 
     /** Returns the change per second, which is 0 at the first reading. */
-    double ofGauge(String key, long timeMs, long value) {
+    double ofGauge(List<?> key, long timeMs, long value) {
         Deque<Reading> readings = previous.get(key);
         if (readings == null || readings.getLast().timeMs() > timeMs) {
             readings = new ArrayDeque<>(2);
         }
         current.put(key, readings);
         if (readings.isEmpty() || readings.getLast().timeMs() < timeMs) {
-            readings.addLast(new Reading(timeMs, value));
+            boolean isSame = !readings.isEmpty() && readings.getLast().value() == value;
+            readings.addLast(new Reading(isSame ? readings.removeLast().fromMs() : timeMs, timeMs, value));
         }
         Reading first = readings.removeFirst();
-        while (!readings.isEmpty() && timeMs - readings.getFirst().timeMs() >= windowMs) {
+        while (!readings.isEmpty() && timeMs - readings.getFirst().fromMs() >= windowMs) {
             first = readings.removeFirst();
         }
         readings.addFirst(first);
-        return first.timeMs() == timeMs ? 0 : (value - first.value()) * 1_000.0 / (timeMs - first.timeMs());
+        long sinceMs = Math.min(first.timeMs(), Math.max(first.fromMs(), timeMs - windowMs));
+        return sinceMs == timeMs ? 0 : (value - first.value()) * 1_000.0 / (timeMs - sinceMs);
     }
 }

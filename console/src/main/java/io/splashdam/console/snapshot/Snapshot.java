@@ -27,11 +27,11 @@ public record Snapshot(
     /** Holds the rate at which the producers with one client id write to a topic. */
     public record Producer(String clientId, String topic, double rate) {}
 
-    /** Returns true if every node that runs has reported. */
+    /** Returns true if every node that runs has reported everything. */
     public boolean isComplete() {
         return nodes.stream().allMatch(node -> {
             BrokerImage broker = image.broker(node.id());
-            return node.report() != null || (broker != null && broker.isFenced());
+            return node.report() != null ? node.report().omitted() == 0 : broker != null && broker.isFenced();
         });
     }
 

@@ -1,6 +1,7 @@
 package io.splashdam.console.watch;
 
 import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.console.report.NodeReport;
 import io.splashdam.console.report.NodeState;
 import io.splashdam.console.snapshot.Snapshot;
 import java.time.InstantSource;
@@ -32,6 +33,7 @@ public final class Monitor {
 
     private static final int ITEMS_PER_INTERVAL = 1_500;
     private static final int MAX_SLOWDOWN = 5;
+    private static final int MAX_IDLE_SLOWDOWN = 12;
     private static final int MAX_CHANGES = 500;
 
     /** After this time, a node that does not report no longer delays the list of changes. */
@@ -64,7 +66,9 @@ public final class Monitor {
 
     /** Returns a recent snapshot. May block for two seconds if a node does not respond. */
     public synchronized Snapshot snapshot() {
-        return latest != null && Math.abs(clock.millis() - takenMs) < MAX_AGE_MS * slowdown ? latest : take();
+        return latest != null && Math.abs(clock.millis() - takenMs) < MAX_AGE_MS * Math.min(MAX_SLOWDOWN, slowdown)
+                ? latest
+                : take();
     }
 
     /** Makes the next request see the effect of a change. */
@@ -94,10 +98,20 @@ public final class Monitor {
         int items = next.nodes().stream()
                 .map(NodeState::report)
                 .filter(Objects::nonNull)
-                .mapToInt(report -> report.replicas().size() + report.groups().size())
+                .mapToInt(Monitor::itemsOf)
                 .sum();
-        slowdown = Math.min(MAX_SLOWDOWN, 1 + items / ITEMS_PER_INTERVAL);
+        slowdown = Math.min(MAX_IDLE_SLOWDOWN, 1 + items / ITEMS_PER_INTERVAL);
         return next;
+    }
+
+    private static int itemsOf(NodeReport report) {
+        return report.replicas().size()
+                + report.groups().stream()
+                        .mapToInt(group -> 1 + group.offsets().size())
+                        .sum()
+                + report.instances().stream()
+                        .mapToInt(instance -> instance.operators().size())
+                        .sum();
     }
 
     /** What a slow node has not reported has not stopped. */

@@ -106,6 +106,7 @@ class NodeCheckTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                0);
     }
 }

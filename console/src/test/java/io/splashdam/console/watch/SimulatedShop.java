@@ -110,6 +110,7 @@ final class SimulatedShop {
                 List.of(),
                 List.of(),
                 List.of(instance),
-                List.of());
+                List.of(),
+                0);
     }
 }

@@ -34,6 +34,9 @@ export const trend = growth => Math.abs(growth) < 0.1 ? '' : `${growth > 0 ? 'gr
 /** Turns PENDING_ERROR and PreparingRebalance into words. */
 export const words = name => name.replace(/([a-z])([A-Z])/g, '$1 $2').replaceAll('_', ' ').toLowerCase().replace(/^./, c => c.toUpperCase())
 
+/** Shortens a name in its middle, because names often differ only at their end. */
+export const shorten = (name, length) => name.length > length ? `${name.slice(0, length / 2 - 1)}…${name.slice(-length / 2)}` : name
+
 export const isUtc = () => localStorage.getItem('zone') === 'utc'
 
 /** Returns 2026-01-31T12:00:00.000 in the chosen time zone, which is also the value of an input of type datetime-local. */

@@ -1,7 +1,7 @@
 // Draws the cards and links of a topology. The server has placed them from left to right.
 import { html, useEffect, useWidth } from '../lib/ui.js'
 import { setParams } from '../lib/route.js'
-import { bytes, count, duration, percent, rate, rough } from '../lib/format.js'
+import { bytes, count, duration, percent, rate, rough, shorten } from '../lib/format.js'
 import { curve, pace } from '../lib/chart.js'
 
 const WIDTH = 146, HEIGHT = 78, COLUMN = 180, MARGIN = 22, ROW_GAP = 84
@@ -100,7 +100,7 @@ function Card({ isChosen, onClick, ...card }) {
     ${level && html`<svg class="pool" viewBox="0 0 146 78" aria-hidden="true">
       <path d="M-2,${70 - level * 70}q18,-5 37.5,0t37.5,0t37.5,0t37.5,0V82H-2Z"/>
     </svg>`}
-    <b>${name}</b>
+    <b>${shorten(name, 16)}</b>
     <small>${[name !== method ? method : !note && line, note].filter(Boolean).join(' · ')}</small>
     <span>${level ? `${duration(lagMs)} lag` : card.rate != null && rate(card.rate)}<em>${load}</em></span>
     ${load && html`<i style=${{ width: percent(busy) }}></i>`}

@@ -2,7 +2,7 @@
 import { html, useEffect, useWidth } from '../lib/ui.js'
 import { usePoll } from '../lib/api.js'
 import { href, hrefWith } from '../lib/route.js'
-import { count, duration, minute, number, percent, rate, rough, second } from '../lib/format.js'
+import { count, duration, minute, number, percent, rate, rough, second, shorten } from '../lib/format.js'
 import { Loaded, Title } from '../lib/parts.js'
 import { Listing, listParams } from '../lib/table.js'
 import { curve, Figure, pace } from '../lib/chart.js'
@@ -51,9 +51,9 @@ function River({ boxes, links, height, omittedLinks }) {
   const [frame, available] = useWidth()
   const columns = [...new Set(boxes.map(box => box.at.x))].sort((a, b) => a - b)
   const step = Math.max(230, (available - 230) / Math.max(1, columns.length - 1))
-  const stretch = Math.max(0.85, Math.min(1.4, 300 / height))
+  const stretch = Math.max(0.55, Math.min(1.4, 300 / height))
   const place = ({ x, y }) => ({ x: columns.indexOf(x) * step, y: 46 + y * stretch })
-  const { bars, ribbons } = arrange(boxes, links, place, 48 * stretch)
+  const { bars, ribbons } = arrange(boxes, links, place, Math.min(66, 84 * stretch - 30))
   return html`<section class="wide" ref=${frame} aria-label="Flow of messages" tabindex="0">
     ${boxes.length ? html`<svg class="river" width=${(columns.length - 1) * step + 230} height=${50 + height * stretch}>
       ${ribbons.map(({ key, way, wide, tone, perSecond }) => html`<g key=${key} class=${tone}>
@@ -95,12 +95,11 @@ function arrange(boxes, links, place, tallest) {
 
 function Bar({ subject: { name, link }, x, y, tall, perSecond, lagMs, tone }) {
   const note = lagMs >= 1000 ? `${duration(lagMs)} lag` : tone && 'needs attention'
-  const room = note ? 14 : 22
   const content = html`<g class=${tone}>
     <title>${name}</title>
     <rect x=${x} y=${y - tall / 2} width="5" height=${tall} rx="1.5"/>
     <text x=${x} y=${y - tall / 2 - 8}>
-      ${name.length > room ? `${name.slice(0, room / 2 - 1)}…${name.slice(-room / 2)}` : name}
+      ${shorten(name, note ? 14 : 22)}
       <tspan dx="7">${rate(perSecond)}</tspan><tspan dx="7" class="toned">${note}</tspan>
     </text>
   </g>`

@@ -1,0 +1,36 @@
+package io.splashdam.console.report;
+
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.Membership;
+
+/**
+ * Limits the groups, offsets and transactions of a report. Clients create them, and the console needs about a kilobyte for
+ * each, so they could otherwise exhaust the heap. For one report.
+ */
+final class Room {
+    private static final long HEAP_BYTES_PER_ITEM = 16 << 10;
+    private static final int MAX_ID_CHARS = 500;
+
+    private long freeItems;
+    private int omitted;
+
+    /** A console holds the reports of all nodes, so they share the room. */
+    Room(ClusterImage image) {
+        Membership membership = image.membership();
+        freeItems = Runtime.getRuntime().maxMemory()
+                / HEAP_BYTES_PER_ITEM
+                / (membership == null ? 1 : Math.max(1, membership.brokers().size()));
+    }
+
+    /** Returns true if a group or transaction with this many partitions fits. */
+    boolean take(String id, int partitions) {
+        boolean fits = id.length() <= MAX_ID_CHARS && partitions < freeItems;
+        freeItems -= fits ? 1 + partitions : 0;
+        omitted += fits ? 0 : 1;
+        return fits;
+    }
+
+    int omitted() {
+        return omitted;
+    }
+}
