@@ -40,7 +40,7 @@ final class ApplicationFrame {
         List<StackTraceElement> function = new ArrayList<>();
         for (StackTraceElement frame : stack) {
             String type = frame.getClassName();
-            if (!type.startsWith(ENGINE) && LIBRARIES.stream().noneMatch(type::startsWith)) {
+            if (isOfApplication(frame)) {
                 function.add(frame);
             } else if (type.startsWith(ENGINE) && !function.isEmpty()) {
                 break;
@@ -50,6 +50,11 @@ final class ApplicationFrame {
                 ? Stream.of(stack)
                 : function.stream().filter(frame -> origin(frame).equals(origin(function.get(function.size() - 1))));
         return candidates.findFirst().map(ApplicationFrame::text).orElse("an unknown place");
+    }
+
+    static boolean isOfApplication(StackTraceElement frame) {
+        String type = frame.getClassName();
+        return !type.startsWith(ENGINE) && LIBRARIES.stream().noneMatch(type::startsWith);
     }
 
     /** Returns {@link #of} in the form {@code CardClient.send(CardClient.java:58)}. */

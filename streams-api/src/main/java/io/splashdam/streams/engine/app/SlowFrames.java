@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * Finds the lines of the application's code in which slow operators spend their time. Taking a stack pauses threads, so it
@@ -65,7 +66,9 @@ final class SlowFrames {
     private void takeStack(Call call, long nowNs) {
         StackTraceElement[] stack = call.task().thread().getStackTrace();
         Call after = call.task().call();
-        if (after != null && after.operator().equals(call.operator())) {
+        // The stack may be from the time between two calls.
+        boolean isInCall = call.equals(after) || Stream.of(stack).anyMatch(ApplicationFrame::isOfApplication);
+        if (isInCall && after != null && after.operator().equals(call.operator())) {
             samples.add(new Sample(call.operator(), ApplicationFrame.withoutPackage(stack), nowNs));
         }
         if (samples.size() > MAX_SAMPLES) {
