@@ -86,6 +86,9 @@ record OffsetReset(LocalClient client, Monitor monitor) {
 
     /** Pipelines that run without joining their group are members of another one. */
     private static String obstacle(Snapshot snapshot, GroupState group) {
+        if (!snapshot.isComplete()) {
+            return "The reports of the nodes are incomplete, so the group may be in use; try again later, or use splashdam groups.";
+        }
         boolean isRunning = snapshot.isOfPipeline(group.id())
                 || Stream.of("", "-running", "-election")
                         .map(suffix -> snapshot.groups().get(group.id() + suffix))
