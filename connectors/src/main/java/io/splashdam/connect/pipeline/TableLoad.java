@@ -143,7 +143,7 @@ public final class TableLoad {
     private long lag(Lifecycle app, Set<String> topics) {
         LogClient logClient = app.context().logClient();
         Map<TopicPartition, InputLags.Lag> own =
-                app.context().metrics().meter().lags().measure(logClient::logEndOffsets, END_OFFSETS_TIMEOUT_MS);
+                logClient.measure(app.context().metrics().meter().lags(), END_OFFSETS_TIMEOUT_MS);
         long records = 0;
         Set<TopicPartition> elsewhere = new HashSet<>();
         for (String topic : topics) {

@@ -96,7 +96,7 @@ final class SinkTask extends ConnectorTask {
 
     /** Returns {@link InputLags#measure}, which is empty until the sink has been opened. Called by any thread. */
     Map<TopicPartition, InputLags.Lag> lags(long timeoutMs) {
-        return lags.measure(logClient::logEndOffsets, timeoutMs);
+        return logClient.measure(lags, timeoutMs);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutOfRangePolicy;
@@ -279,5 +280,10 @@ public final class Embedded implements LogClient {
         Map<TopicPartition, Long> ends = new HashMap<>();
         partitions.forEach(each -> ends.put(each, client.highWatermark(each.topic(), each.partition())));
         return ends;
+    }
+
+    @Override
+    public Map<TopicPartition, InputLags.Lag> measure(InputLags lags, long timeoutMs) {
+        return lags.measureNow(this::logEndOffsets);
     }
 }

@@ -98,13 +98,11 @@ final class ApplicationMetrics {
         Family seconds = page.gauge(
                 "splashdam_application_lag_seconds",
                 "For how long the next record has been waiting, or 0 if there is none.");
-        meter.lags()
-                .measure(app.context().logClient()::logEndOffsets, END_OFFSETS_TIMEOUT_MS)
-                .forEach((input, lag) -> {
-                    String[] labels = labels("topic", input.topic(), "partition", String.valueOf(input.partition()));
-                    records.addDetail(lag.records(), labels);
-                    seconds.addDetail(lag.waitingMs() / MS_PER_SECOND, labels);
-                });
+        app.context().logClient().measure(meter.lags(), END_OFFSETS_TIMEOUT_MS).forEach((input, lag) -> {
+            String[] labels = labels("topic", input.topic(), "partition", String.valueOf(input.partition()));
+            records.addDetail(lag.records(), labels);
+            seconds.addDetail(lag.waitingMs() / MS_PER_SECOND, labels);
+        });
     }
 
     private void task(TaskMeter task) {

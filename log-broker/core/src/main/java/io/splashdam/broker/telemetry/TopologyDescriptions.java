@@ -84,6 +84,9 @@ public final class TopologyDescriptions {
     List<InstanceReport> reports() {
         Map<String, List<Node>> topologies = new HashMap<>();
         descriptions.values().forEach(each -> topologies.put(each.groupId(), each.nodes()));
+        if (topologies.isEmpty()) {
+            return List.of();
+        }
         List<StreamsGroupDescription> described = groups.describeStreamsGroups(List.copyOf(topologies.keySet()))
                 .toCompletableFuture()
                 .completeOnTimeout(List.of(), COORDINATOR_TIMEOUT_MS, TimeUnit.MILLISECONDS)

@@ -51,7 +51,7 @@ public final class InstanceReporter {
 
     /** Returns the current report. Waits briefly for the ends of the inputs. */
     public InstanceReport report() {
-        var lags = meter.lags().measure(context.logClient()::logEndOffsets, END_OFFSETS_TIMEOUT_MS);
+        var lags = context.logClient().measure(meter.lags(), END_OFFSETS_TIMEOUT_MS);
         List<Node> nodes = nodes();
         List<TaskMeter> tasks = meter.tasks();
         Throwable failure = app.failure();

@@ -63,6 +63,17 @@ public final class InputLags {
     public Map<TopicPartition, Lag> measure(
             Function<Set<TopicPartition>, Map<TopicPartition, Long>> endOffsets, long timeoutMs) {
         requestEnds(endOffsets, timeoutMs).join();
+        return lags();
+    }
+
+    /** Returns the lags like {@link #measure}, without another thread. {@code endOffsets} must not block. */
+    public synchronized Map<TopicPartition, Lag> measureNow(
+            Function<Set<TopicPartition>, Map<TopicPartition, Long>> endOffsets) {
+        update(endOffsets);
+        return lags();
+    }
+
+    private Map<TopicPartition, Lag> lags() {
         Ends known = ends;
         long nowMs = System.currentTimeMillis();
         Map<TopicPartition, Lag> lags =

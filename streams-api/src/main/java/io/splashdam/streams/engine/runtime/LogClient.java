@@ -4,6 +4,7 @@ import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.PushedReports;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.metrics.InputLags;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -195,6 +196,11 @@ public interface LogClient {
         Map<TopicPartition, Long> ends = new HashMap<>();
         partitions.forEach(partition -> ends.put(partition, endOffset(partition)));
         return ends;
+    }
+
+    /** Returns {@link InputLags#measure} for the ends of this log. */
+    default Map<TopicPartition, InputLags.Lag> measure(InputLags lags, long timeoutMs) {
+        return lags.measure(this::logEndOffsets, timeoutMs);
     }
 
     /**
