@@ -29,7 +29,7 @@ async function takePictures(address) {
   }
   await take('overview', 'light', 'overview', () => page.getByText(/records \(\d\d s\)/).waitFor())
   await take('topology', 'dark', 'streams/checkout', () => page.getByText('Where the time goes').waitFor())
-  const where = encodeURIComponent('value.city = Riga and value.total > 100')
+  const where = encodeURIComponent('Oslo and value.total > 50')
   await take('messages', 'light', `topics/orders?where=${where}`, () => page.locator('tbody tr').nth(2).click())
   await take('errors', 'light', 'errors/orders-dead', () => page.getByText('declined').first().click())
   await browser.close()
