@@ -4,6 +4,8 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.config.TopicConfig;
+import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.console.http.Call;
@@ -167,7 +169,13 @@ public final class ErrorsApi implements Check, AutoCloseable {
         }
         event.with("to", cause.topic());
         user.require(AclOperation.WRITE, ResourceType.TOPIC, cause.topic());
-        return readers.topic(user, AclOperation.READ, cause.topic());
+        TopicImage target = readers.topic(user, AclOperation.READ, cause.topic());
+        if (TopicConfig.ofExisting(broker.config(), target).toLogConfig().durability() == Durability.OS) {
+            throw Refusal.conflict("The topic " + target.name()
+                    + " has durability=os, so a power failure could lose a record that counts as replayed;"
+                    + " set durability=fsync for the replay.");
+        }
+        return target;
     }
 
     @Override

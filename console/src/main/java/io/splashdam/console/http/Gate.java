@@ -60,8 +60,8 @@ public final class Gate {
         InetAddress literal = IpLiteral.parse(host);
         // A web site can let its own name resolve to this machine (DNS rebinding). The browser then sends that name.
         if (literal == null && !hostNames.contains(host)) {
-            throw Refusal.forbidden(
-                    "The console is not known under this host name; use its IP address, or set console.host.names.");
+            throw Refusal.forbidden("The console is not known as '" + host
+                    + "'; use its IP address, or add this name to console.host.names.");
         }
         if (request.isApi() && header(request, "Sec-Fetch-Site").endsWith("-site")) {
             throw Refusal.forbidden("Requests of other web sites are refused.");

@@ -107,8 +107,9 @@ public final class OverviewApi {
         }
         return report.omitted() == 0
                 ? Optional.empty()
-                : Optional.of("Node " + node.id() + " has left out " + report.omitted()
-                        + " of its groups and transactions, because its heap is too small or their ids are too long.");
+                : Optional.of(
+                        "Node " + node.id() + " has left out " + report.omitted()
+                                + " of its groups and transactions, because its heap is too small or their ids are too long; raise -Xmx, or use splashdam groups.");
     }
 
     private Overview overview(Snapshot snapshot, User user) {

@@ -22,7 +22,7 @@ public final class TopicReader {
     private static final int REST_OFFSETS = 128;
     private static final String DAMAGED = "the log is damaged";
     private static final String TOO_LARGE = "a batch is larger than the " + (LeaderLogs.MAX_BATCH_BYTES >> 20)
-            + " MB that the console reads with this heap";
+            + " MB that the console reads with this heap; splashdam consume reads it";
 
     private final LeaderLogs logs;
     private final Runnable rest;

@@ -126,7 +126,9 @@ class ErrorsIT {
             try (Browser browser = Browser.open(api.console(), "errors")) {
                 browser.run("await page.getByText('NumberFormatException').click()");
                 browser.see("Integer.parseInt", "aside").checkAccessibility();
-                assertThat(api.get("overview").body()).contains("3 records failed with 2 different errors");
+                // The findings follow with the next snapshot.
+                await().untilAsserted(() ->
+                        assertThat(api.get("overview").body()).contains("3 records failed with 2 different errors"));
 
                 browser.click("Edit and replay…").see("checkout", "dialog").run("await page.fill('textarea', '3')");
                 browser.click("Replay").see("2 open dead letters");
@@ -210,6 +212,21 @@ class ErrorsIT {
         select(api, 1);
         api.post(REPLAY, old).error(409);
         assertThat(all("orders")).hasSize(2);
+    }
+
+    @Test
+    void aReplayThatAPowerFailureCouldLoseIsRefused() {
+        node.client().deleteTopic("orders");
+        node.client().createTopic("orders", 2, Map.of("durability", "os"));
+        fail("a");
+
+        assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("set durability=fsync");
+        assertThat(all("orders")).hasSize(1);
+
+        api.post("topics/orders/settings", Map.of("name", "durability", "value", "fsync"))
+                .json();
+        assertThat(api.post(REPLAY, select(api, 1)).json().get("written").asInt())
+                .isOne();
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.ConsolePort;
 import io.splashdam.broker.console.Site;
+import io.splashdam.broker.console.WebConsole;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.app.AppQueries;
@@ -14,6 +15,7 @@ import io.splashdam.streams.engine.settings.AppSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 
@@ -40,6 +42,7 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
         Supplier<SSLEngine> tls = StateServer.requiredTls(users, ConsolePort.address(console));
         try {
             ConsoleFactory.Server server = ConsolePort.open(site, console, tls);
+            Optional.ofNullable(site.webConsole()).ifPresent(WebConsole::startRecording);
             return new ApplicationConsole(
                     site, server, tls == null ? server.url() : server.url().replace("http:", "https:"));
         } catch (IOException e) {
@@ -50,5 +53,6 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
     @Override
     public void close() {
         server.close();
+        Optional.ofNullable(site.webConsole()).ifPresent(WebConsole::close);
     }
 }

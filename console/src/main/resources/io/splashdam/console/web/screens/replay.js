@@ -49,6 +49,7 @@ function Consequences({ topic, unverified, groups, hiddenGroups, compacted }) {
       ${readers.length ? html`All readers of ${topic} receive it again: <b>${readers.join(', ')}</b>.`
         : `No group is known to read ${topic}.`}
     </p>
+    <p>The whole topology processes it again. Operators and branches that had succeeded with it repeat their results.</p>
     ${compacted && html`<p class="notice slow">The topic is compacted, so the record replaces any newer value of its key.</p>`}
     ${unverified && html`<p class="notice slow">
       After a retry or a join, a dead letter may hold an intermediate result. Make sure that these records are valid input for ${topic}.

@@ -63,15 +63,13 @@ public final class Site {
 
     /**
      * Returns an empty site that also has the web console, if its module is present. It is for a process without a broker,
-     * and records its history until the process ends.
+     * whose caller starts and closes the {@link #webConsole}.
      */
     public Site asConsole() {
         Site console = new Site(monitors, permission, metrics, broker, true);
-        ServiceLoader.load(WebConsole.Factory.class).findFirst().ifPresent(factory -> {
-            WebConsole web = factory.open(console);
-            console.setWebConsole(web);
-            web.startRecording();
-        });
+        ServiceLoader.load(WebConsole.Factory.class)
+                .findFirst()
+                .ifPresent(factory -> console.setWebConsole(factory.open(console)));
         return console;
     }
 

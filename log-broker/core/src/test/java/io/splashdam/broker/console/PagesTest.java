@@ -13,7 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PagesTest {
-    private record Counts(String name, HttpUsers readers, Health health) implements ApplicationPages {
+    private record Counts(String name, HttpUsers readers, Health health, InstanceReport report)
+            implements ApplicationPages {
         @Override
         public boolean hasStore(String store) {
             return true;
@@ -26,11 +27,6 @@ class PagesTest {
 
         @Override
         public void writeTo(MetricPage page) {}
-
-        @Override
-        public InstanceReport report() {
-            throw new UnsupportedOperationException();
-        }
     }
 
     @Test
@@ -45,7 +41,7 @@ class PagesTest {
     }
 
     private static int status(Site site, String peer, String host) throws UnknownHostException {
-        site.addApplication(new Counts("app", HttpUsers.EVERYONE, null));
+        site.addApplication(new Counts("app", HttpUsers.EVERYONE, null, null));
         Request request = new Request(
                 URI.create("/stores/counts/a"), Map.of("Host", host)::get, InetAddress.getByName(peer), false, null);
         return new Pages(site, null, null).at(request).status();

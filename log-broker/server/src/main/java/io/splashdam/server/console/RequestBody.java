@@ -14,6 +14,9 @@ final class RequestBody {
     /** The limit for all connections. A body is read before its sender is known. */
     static final int MAX_TOTAL_BYTES = 4 * MAX_BYTES;
 
+    /** This much of each body does not count, so that stalled uploads cannot block ordinary requests. */
+    private static final int UNCOUNTED_BYTES = 64 << 10;
+
     private final Semaphore freeBytes;
     private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private @Nullable Page refusal;
@@ -28,12 +31,18 @@ final class RequestBody {
             return;
         }
         if (bytes.size() + part.readableBytes() > MAX_BYTES) {
-            refusal = Page.error(Page.TOO_LARGE, "The request has more than " + MAX_BYTES + " bytes.");
-        } else if (!freeBytes.tryAcquire(part.readableBytes())) {
+            refusal = Page.error(
+                    Page.TOO_LARGE,
+                    "The request has more than " + MAX_BYTES + " bytes; use the command line for this.");
+        } else if (!freeBytes.tryAcquire(counted(bytes.size() + part.readableBytes()) - counted(bytes.size()))) {
             refusal = Page.error(Page.UNAVAILABLE, "Too many large requests are waiting; try again.");
         } else {
             bytes.writeBytes(ByteBufUtil.getBytes(part));
         }
+    }
+
+    private static int counted(int sizeBytes) {
+        return Math.max(0, sizeBytes - UNCOUNTED_BYTES);
     }
 
     @Nullable
@@ -47,7 +56,7 @@ final class RequestBody {
 
     /** Called when the body is no longer needed. Further calls have no effect. */
     void release() {
-        freeBytes.release(bytes.size());
+        freeBytes.release(counted(bytes.size()));
         bytes = new ByteArrayOutputStream();
     }
 }
