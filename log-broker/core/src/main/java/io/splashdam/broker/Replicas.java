@@ -176,17 +176,10 @@ final class Replicas implements MetadataListener {
             return;
         }
         LogConfig logConfig = TopicConfig.ofExisting(config.current(), topic).toLogConfig();
-        List<Partition> added = new ArrayList<>(missing.size());
-        try {
-            for (TopicIdPartition id : missing) {
-                Progress.advance();
-                added.add(opener.apply(directory.create(id, logConfig), image.partition(topic, id.partition())));
-            }
-        } catch (IOException | RuntimeException e) {
-            added.forEach(partition -> delete(partition, e));
-            throw e;
+        for (PartitionLog created : directory.create(missing, logConfig)) {
+            partitions.put(
+                    opener.apply(created, image.partition(topic, created.id().partition())));
         }
-        added.forEach(partitions::put);
         TopicImage old = published.topic(topic.id());
         if (old != null && old.partitions() == topic.partitions()) {
             // The replicas have moved here from another broker.
@@ -197,15 +190,6 @@ final class Replicas implements MetadataListener {
                 .with("id", topic.id())
                 .with("partitions", topic.partitions())
                 .toString());
-    }
-
-    private void delete(Partition partition, Exception cause) {
-        try {
-            directory.delete(partition.log(), LogRemoval.Reason.CREATION_FAILED);
-        } catch (IOException e) {
-            // The directory stays on disk. The next start reports it.
-            cause.addSuppressed(e);
-        }
     }
 
     private void deleteUnassigned(List<Partition> affected, List<TopicImage> deleted, ClusterImage image)

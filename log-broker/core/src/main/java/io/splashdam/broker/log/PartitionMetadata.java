@@ -59,7 +59,10 @@ public final class PartitionMetadata {
         }
     }
 
-    /** Creates the directory and the file if they do not exist. Fails if the directory belongs to another topic. */
+    /**
+     * Creates the directory and the file if they do not exist. Fails if the directory belongs to another topic.
+     * The caller must force the parent directory.
+     */
     public static void requireOwned(Disk disk, String directory, TopicIdPartition id) throws IOException {
         UUID owner = read(disk, directory);
         if (id.topicId().equals(owner)) {
@@ -76,7 +79,6 @@ public final class PartitionMetadata {
         disk.createDirectories(directory);
         write(disk, directory, id.topicId());
         disk.forceDirectory(directory);
-        disk.forceDirectory(LogFiles.LOGS);
     }
 
     /**

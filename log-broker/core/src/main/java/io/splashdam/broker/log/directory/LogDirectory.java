@@ -21,6 +21,7 @@ import io.splashdam.broker.log.journal.Checkpointer;
 import io.splashdam.broker.log.journal.CleanerCheckpoint;
 import io.splashdam.broker.log.journal.DirectoryFailure;
 import io.splashdam.broker.log.journal.DurabilitySteps;
+import io.splashdam.broker.log.journal.ForceExecutor;
 import io.splashdam.broker.log.journal.Headroom;
 import io.splashdam.broker.log.journal.Journal;
 import io.splashdam.broker.log.journal.JournalFiles;
@@ -30,17 +31,22 @@ import io.splashdam.broker.log.recovery.Recovery;
 import io.splashdam.broker.log.recovery.RecoveryReport;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.Segment;
+import io.splashdam.broker.supervision.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +76,9 @@ public final class LogDirectory implements AutoCloseable {
 
     /** The file that a broker locks while it uses the directory. */
     public static final String LOCK = "lock";
+
+    /** The forces of new directories are small, so a disk can combine many of them (docs/performance-notes.md). */
+    private static final int CREATORS_PER_FORCE_THREAD = 4;
 
     private final Disk disk;
     private final DurabilitySteps durabilitySteps;
@@ -246,18 +255,70 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /** Creates an empty log. Returns when its directory is on the disk. */
-    public synchronized PartitionLog create(TopicIdPartition id, LogConfig config) throws IOException {
+    public PartitionLog create(TopicIdPartition id, LogConfig logConfig) throws IOException {
+        return create(List.of(id), logConfig).get(0);
+    }
+
+    /** Creates empty logs. Returns when their directories are on the disk. If this fails, none of them remains. */
+    public synchronized List<PartitionLog> create(List<TopicIdPartition> ids, LogConfig logConfig) throws IOException {
         requireRecovered();
-        CheckpointEntry.Key key = CheckpointEntry.Key.of(id);
-        if (logs.containsKey(key)) {
-            throw new IllegalStateException("Expected " + id + " to be new, but there is a log of it");
+        for (TopicIdPartition id : ids) {
+            if (logs.containsKey(CheckpointEntry.Key.of(id))) {
+                throw new IllegalStateException("Expected " + id + " to be new, but there is a log of it");
+            }
+            Progress.advance();
+            cleanerCheckpoint.remove(id);
+            removal.makeRoom(services.directoryOf(id), id.topicId());
         }
-        cleanerCheckpoint.remove(id);
-        removal.makeRoom(services.directoryOf(id), id.topicId());
-        PartitionMetadata.requireOwned(disk, services.directoryOf(id), id);
+        Queue<String> directories = new ConcurrentLinkedQueue<>();
+        List<PartitionLog> created = new ArrayList<>();
+        try {
+            createDirectories(ids, directories::add);
+            for (TopicIdPartition id : ids) {
+                Progress.advance();
+                created.add(openEmpty(id, logConfig));
+            }
+        } catch (IOException | RuntimeException e) {
+            directories.forEach(each -> discard(each, e));
+            throw e;
+        }
+        for (PartitionLog each : created) {
+            Progress.advance();
+            checkpointer.created(each);
+            logs.put(CheckpointEntry.Key.of(each.id()), each);
+        }
+        return created;
+    }
+
+    private void createDirectories(List<TopicIdPartition> ids, Consumer<String> onCreated) throws IOException {
+        List<ForceExecutor.Force> creations = new ArrayList<>();
+        for (TopicIdPartition id : ids) {
+            creations.add(() -> {
+                PartitionMetadata.requireOwned(disk, services.directoryOf(id), id);
+                onCreated.accept(services.directoryOf(id));
+            });
+        }
+        try (var executor =
+                new ForceExecutor(disk.isDurable() ? CREATORS_PER_FORCE_THREAD * config.forceThreads() : 0)) {
+            executor.run(creations);
+        }
+        disk.forceDirectory(LogFiles.LOGS);
+    }
+
+    private void discard(String directory, Exception cause) {
+        try {
+            Progress.advance();
+            removal.delete(directory, directory, LogRemoval.Reason.CREATION_FAILED);
+        } catch (IOException e) {
+            // The directory stays on disk. The next start reports it.
+            cause.addSuppressed(e);
+        }
+    }
+
+    private PartitionLog openEmpty(TopicIdPartition id, LogConfig config) throws IOException {
         Segment first =
                 Segment.empty(services.files(), services.directoryOf(id), 0, clock.millis(), services.jitterMs(config));
-        PartitionLog created = new PartitionLog(
+        return new PartitionLog(
                 id,
                 config,
                 services,
@@ -267,9 +328,6 @@ public final class LogDirectory implements AutoCloseable {
                 LeaderEpochs.NONE,
                 0,
                 List.of());
-        checkpointer.created(created);
-        logs.put(key, created);
-        return created;
     }
 
     private void requireRecovered() {

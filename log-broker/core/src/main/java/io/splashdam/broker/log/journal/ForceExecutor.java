@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forces several files in parallel. Owned by the flush thread. Its own threads are started when they are first needed.
+ * Forces several files in parallel. Owned by one thread. Its own threads are started when they are first needed.
  * They must never be interrupted, because that would close the files.
  */
-final class ForceExecutor implements AutoCloseable {
+public final class ForceExecutor implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ForceExecutor.class);
 
     private final int threads;
@@ -22,7 +22,9 @@ final class ForceExecutor implements AutoCloseable {
     private int started;
     private boolean isOutOfThreads;
 
-    interface Force {
+    /** Changes files, and forces them. */
+    public interface Force {
+        /** Blocks until the disk has the change. */
         void run() throws IOException;
     }
 
@@ -49,16 +51,18 @@ final class ForceExecutor implements AutoCloseable {
         }
     }
 
-    ForceExecutor(int threads) {
+    /** Creates an executor. With 0 threads, the caller runs all forces. */
+    public ForceExecutor(int threads) {
         this.threads = threads;
     }
 
     /** Runs all forces and returns when they have ended. Throws the first failure. */
-    void run(List<Force> forces) throws IOException {
+    public void run(List<Force> forces) throws IOException {
         int count = forces.size();
         if (count == 1 || threads == 0) {
             for (int i = 0; i < count; i++) {
                 forces.get(i).run();
+                Progress.advance();
             }
             return;
         }
@@ -76,6 +80,7 @@ final class ForceExecutor implements AutoCloseable {
             // The calling thread runs the first force itself, and all that do not fit into the queue.
             if (i == 0 || !tasks.offer(all[i])) {
                 all[i].run();
+                Progress.advance();
             }
         }
         await(done, count);

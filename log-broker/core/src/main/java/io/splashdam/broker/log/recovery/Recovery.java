@@ -231,7 +231,7 @@ public final class Recovery {
     }
 
     private List<String> strays(Map<TopicIdPartition, LogConfig> expected) throws IOException {
-        List<String> strays = new ArrayList<>(disk.list(LogFiles.LOGS));
+        Set<String> strays = new LinkedHashSet<>(disk.list(LogFiles.LOGS));
         for (TopicIdPartition id : expected.keySet()) {
             strays.remove(id.directoryName());
         }
@@ -247,7 +247,7 @@ public final class Recovery {
                 strays.remove(name);
             }
         }
-        return strays;
+        return List.copyOf(strays);
     }
 
     /** Returns false for a copy that an operator has made, such as {@code orders-0.bak}, which is never deleted. */
