@@ -83,10 +83,7 @@ final class Replication implements MetadataListener, AutoCloseable {
     /** Whether all roles are known to match the image, so that only changed topics must be visited. */
     private boolean isUpToDate;
 
-    /**
-     * Internal topics have fetchers of their own. Commits then do not wait for large responses, and the fetches of other topics
-     * do not visit their many partitions.
-     */
+    /** Internal topics have fetchers of their own, so that commits do not wait for large responses. */
     private record FetcherId(int leader, boolean isInternal) {}
 
     /**
@@ -230,6 +227,7 @@ final class Replication implements MetadataListener, AutoCloseable {
     private void closeAndFlush(List<Partition> ending) {
         if (!ending.isEmpty()) {
             ending.forEach(Partition::close);
+            fetchers.values().forEach(ReplicaFetcher::visitAll);
             storage.ring().runAndWait(nowMs -> {});
         }
     }

@@ -7,6 +7,7 @@ import io.splashdam.broker.Splashdam;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -199,6 +200,34 @@ class FetchIT {
         FetchResponseData news = fetch(in(opened, 2));
         assertThat(only(news).partitionIndex()).isEqualTo(1);
         assertThat(values(only(news))).containsExactly("b");
+    }
+
+    /** The requests never time out, and the records race with the parking of their partitions. */
+    @Test
+    void waitingSessionMissesNoRecordOfIdlePartitions() {
+        FetchResponseData opened = fetch(
+                request(0, 1, partition(0, 0), partition(1, 0), partition(2, 0)).setSessionEpoch(0));
+        var random = new Random(1);
+        long[] offsets = new long[3];
+        int last = 0;
+        for (int epoch = 1; epoch < 300; epoch++) {
+            client.send(in(opened, epoch, partition(last, offsets[last])).setMaxWaitMs(Integer.MAX_VALUE), 12);
+            last = random.nextInt(3);
+            produce(last, "v" + epoch);
+            PartitionData news = only(client.receive(FetchResponseData.class, 12, 0));
+            assertThat(values(news)).containsExactly("v" + epoch);
+            assertThat(news.highWatermark()).isEqualTo(++offsets[last]);
+        }
+    }
+
+    @Test
+    void waitingRequestOutlivesItsSession() {
+        FetchResponseData opened = fetch(request(0, 1, partition(0, 0)).setSessionEpoch(0));
+        client.send(in(opened, 1).setMaxWaitMs(Integer.MAX_VALUE), 12);
+        await().until(splashdam.broker().partitions().of(topicId(), 0)::pollReaders);
+        producer.ask(in(opened, -1), 12, FetchResponseData.class);
+        produce(0, "late");
+        assertThat(values(only(client.receive(FetchResponseData.class, 12, 0)))).containsExactly("late");
     }
 
     @Test

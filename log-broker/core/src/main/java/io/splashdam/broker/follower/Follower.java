@@ -59,6 +59,11 @@ final class Follower {
         return partition.throttle() != null && !partition.isInSync() && partition.flushedEnd() < leaderHighWatermark;
     }
 
+    /** Returns whether the position can stay as it is until the leader has news. */
+    boolean isIdle() {
+        return partition.isInSync() && partition.highWatermark() >= partition.flushedEnd();
+    }
+
     /** Reports only flushed records, so that a committed record is durable on every in-sync replica. */
     Position position(int maxBytes, long nowMs) {
         long end = partition.flushedEnd();

@@ -4,8 +4,8 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.EpochEnd;
 import io.splashdam.broker.log.TopicIdPartition;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Sends the fetch requests of a follower to one leader, one at a time. No method blocks. */
 public interface LeaderConnection {
@@ -81,8 +81,14 @@ public interface LeaderConnection {
         void onTooLarge(TopicIdPartition id, String reason);
     }
 
-    /** Sends a fetch request that waits at most {@code maxWaitMs} for records. */
-    void fetch(List<Position> positions, int maxWaitMs, Callback callback);
+    /**
+     * Sends a fetch request that waits at most {@code maxWaitMs} for records. The collections are only valid during the call.
+     *
+     * @param positions all replicas that fetch, in the order in which they should be served
+     * @param changed the replicas that may have been added, changed or removed since the previous request
+     */
+    void fetch(
+            Map<TopicIdPartition, Position> positions, Set<TopicIdPartition> changed, int maxWaitMs, Callback callback);
 
     /** Closes the connection without waiting for a response. */
     void close();

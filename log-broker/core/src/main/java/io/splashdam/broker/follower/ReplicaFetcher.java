@@ -18,8 +18,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fetches partitions that one broker leads and this broker follows. The next request is sent when the records of the
  * previous one are flushed, because its offsets acknowledge them. A replica is dropped when its partition is closed.
+ *
+ * <p>Idle replicas keep their positions. They are visited when the leader has news for them, when the metadata changes,
+ * and once in each {@code replica.fetch.wait.max.ms} (ADR 93).
  *
  * <p>Methods are synchronized, because network threads, the ring and the scheduler call them in turns. None blocks.
  */
@@ -38,8 +43,16 @@ public final class ReplicaFetcher {
     private final Services services;
     private final Backoff backoff = new Backoff();
 
-    /** A replica that got records moves to the end, so that all get their share of a response. */
     private final Map<TopicIdPartition, Follower> followers = new LinkedHashMap<>();
+
+    /** The replicas that the next request visits. */
+    private final Map<TopicIdPartition, Follower> active = new LinkedHashMap<>();
+
+    /** A replica that got records moves to the end, so that all get their share of a response. */
+    private final Map<TopicIdPartition, Position> positions = new LinkedHashMap<>();
+
+    private Set<TopicIdPartition> changed = new LinkedHashSet<>();
+    private long fullVisitDueMs = Long.MIN_VALUE;
 
     private @Nullable LeaderConnection connection;
     private @Nullable Round round;
@@ -77,6 +90,7 @@ public final class ReplicaFetcher {
      */
     public synchronized void add(Partition partition, long minFetchOffset) {
         followers.put(partition.log().id(), new Follower(partition, minFetchOffset));
+        visitAll();
         backoff.reset();
         if (round != null && round.pendingSteps == 0) {
             // The leader holds the current request while it has no records, and a new leader commits nothing meanwhile.
@@ -84,20 +98,27 @@ public final class ReplicaFetcher {
         }
     }
 
-    /** Sends the next request, unless one is in progress. */
+    /** Makes the next request visit all replicas. Must be called after any of them has been closed. */
+    public synchronized void visitAll() {
+        fullVisitDueMs = Long.MIN_VALUE;
+    }
+
+    /** Sends the next request, unless one is in progress. The next request visits all replicas. */
     public synchronized void wakeUp() {
-        if (round != null) {
-            return;
+        visitAll();
+        if (round == null) {
+            fetch();
         }
-        followers.values().removeIf(each -> each.partition().isClosed());
+    }
+
+    private void fetch() {
+        long waitMs = updatePositions();
         if (followers.isEmpty()) {
             disconnect();
             return;
         }
         Round next = new Round();
         round = next;
-        List<Position> positions = new ArrayList<>(followers.size());
-        long waitMs = addDue(positions);
         if (positions.isEmpty()) {
             services.scheduler().schedule(waitMs, () -> finish(next));
             return;
@@ -106,7 +127,9 @@ public final class ReplicaFetcher {
             connection = services.connections().apply(leaderId);
         }
         next.expectedMs = services.scheduler().nowMs() + waitMs;
-        connection.fetch(positions, (int) waitMs, next);
+        connection.fetch(positions, changed, (int) waitMs, next);
+        // Clearing would take as long as the set has ever been large.
+        changed = new LinkedHashSet<>();
     }
 
     /** Reports a leader that is silent, long before the request times out. Called regularly. */
@@ -120,32 +143,60 @@ public final class ReplicaFetcher {
         }
     }
 
-    /** Adds the positions of the replicas that may fetch now. Returns the time until the next request is due. */
-    private long addDue(List<Position> positions) {
+    /** Leaves the positions of the replicas that may fetch now. Returns the time until the next request is due. */
+    private long updatePositions() {
         long nowMs = services.scheduler().nowMs();
         long waitMs = services.maxWaitMs();
+        if (nowMs >= fullVisitDueMs) {
+            fullVisitDueMs = nowMs + waitMs;
+            active.putAll(followers);
+        }
         int shareBytes = throttledShareBytes();
-        for (Follower each : followers.values()) {
-            if (services.isPaused().test(each.partition())) {
-                continue;
-            }
-            long delayMs = Math.max(backoff.remainingMs(nowMs), each.backoff().remainingMs(nowMs));
-            int maxBytes = each.isThrottled() ? shareBytes : Integer.MAX_VALUE;
-            if (delayMs > 0) {
-                waitMs = Math.min(waitMs, delayMs);
-            } else if (maxBytes > 0) {
-                positions.add(each.position(maxBytes, nowMs));
-            } else {
-                waitMs = Math.min(waitMs, Math.max(1, services.throttle().delayMs(leaderId)));
-            }
+        for (Follower each : List.copyOf(active.values())) {
+            waitMs = Math.min(waitMs, visit(each, each.isThrottled() ? shareBytes : Integer.MAX_VALUE, nowMs));
         }
         return waitMs;
+    }
+
+    /** Updates or withdraws the position of a replica. Returns the time after which a delayed one may fetch. */
+    private long visit(Follower follower, int maxBytes, long nowMs) {
+        TopicIdPartition id = follower.partition().log().id();
+        long delayMs = Math.max(backoff.remainingMs(nowMs), follower.backoff().remainingMs(nowMs));
+        if (follower.partition().isClosed()) {
+            remove(id);
+        } else if (services.isPaused().test(follower.partition())) {
+            withdraw(id);
+        } else if (delayMs > 0 || maxBytes == 0) {
+            withdraw(id);
+            return delayMs > 0 ? delayMs : Math.max(1, services.throttle().delayMs(leaderId));
+        } else {
+            Position position = follower.position(maxBytes, nowMs);
+            if (!position.equals(positions.put(id, position))) {
+                changed.add(id);
+            }
+            if (follower.isIdle()) {
+                active.remove(id);
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    private void withdraw(TopicIdPartition id) {
+        if (positions.remove(id) != null) {
+            changed.add(id);
+        }
+    }
+
+    private void remove(TopicIdPartition id) {
+        followers.remove(id);
+        active.remove(id);
+        withdraw(id);
     }
 
     /** Returns how many bytes each throttled replica may fetch now. */
     private int throttledShareBytes() {
         int throttled = 0;
-        for (Follower each : followers.values()) {
+        for (Follower each : active.values()) {
             throttled += each.isThrottled() ? 1 : 0;
         }
         int grantedBytes = throttled == 0 ? 0 : services.throttle().grant(leaderId);
@@ -155,7 +206,7 @@ public final class ReplicaFetcher {
     private synchronized void finish(Round finished) {
         if (round == finished) {
             round = null;
-            wakeUp();
+            fetch();
         }
     }
 
@@ -163,6 +214,7 @@ public final class ReplicaFetcher {
         round = null;
         if (connection != null) {
             connection.close();
+            changed.clear();
             connection = null;
         }
     }
@@ -203,6 +255,7 @@ public final class ReplicaFetcher {
         partitions.forEach((id, fetched) -> {
             Follower follower = followers.get(id);
             if (follower != null && !follower.partition().isClosed()) {
+                active.put(id, follower);
                 act(answered, follower, decide(follower, fetched), adjustments);
             }
         });
@@ -225,7 +278,7 @@ public final class ReplicaFetcher {
         if (action instanceof Follower.Append append) {
             append(current, follower, append.records());
         } else if (action instanceof Follower.Adjust adjust) {
-            followers.remove(follower.partition().log().id());
+            remove(follower.partition().log().id());
             adjustments.add(adjust.adjustment());
         } else if (action instanceof Follower.Retry retry) {
             delay(follower, retry.reason());
@@ -261,8 +314,7 @@ public final class ReplicaFetcher {
             return;
         }
         Partition partition = follower.partition();
-        followers.remove(partition.log().id());
-        followers.put(partition.log().id(), follower);
+        withdraw(partition.log().id());
         current.pendingSteps++;
         AppendCallback callback = new AppendCallback() {
             @Override
@@ -297,7 +349,7 @@ public final class ReplicaFetcher {
                 @Override
                 public void run(long nowMs) {
                     if (!partition.isClosed()) {
-                        partition.log().retention().advanceStartOffset(startOffset);
+                        partition.advanceStartOffset(startOffset);
                     }
                 }
 

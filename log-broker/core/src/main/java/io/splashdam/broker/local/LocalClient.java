@@ -377,7 +377,7 @@ public final class LocalClient {
                 return;
             }
             try {
-                partition.log().retention().advanceStartOffset(offset);
+                partition.advanceStartOffset(offset);
                 future.complete(partition.startOffset());
             } catch (RuntimeException e) {
                 future.completeExceptionally(new LocalException(

@@ -341,6 +341,13 @@ public final class Partition {
         }
     }
 
+    /** Deletes the records below an offset. Called on the append thread. */
+    public void advanceStartOffset(long offset) {
+        if (log.retention().advanceStartOffset(offset)) {
+            notifyProgressListeners();
+        }
+    }
+
     /** Notes that a consumer fetches from this follower. */
     public void markRead() {
         wasRead = true;

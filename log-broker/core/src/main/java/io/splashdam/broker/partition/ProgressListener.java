@@ -5,6 +5,6 @@ package io.splashdam.broker.partition;
  * not block.
  */
 public interface ProgressListener {
-    /** Called when the flushed end or the high watermark has advanced, or the partition has been closed. */
+    /** Called when the flushed end or the high watermark has advanced, records were deleted on request, or the partition has been closed. */
     void onProgress(Partition partition);
 }

@@ -5,7 +5,6 @@ import io.splashdam.broker.partition.ProgressListener;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.PendingResponse;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,7 +24,6 @@ final class DelayedFetch implements ProgressListener {
     private final PendingResponse pendingResponse;
     private final FetchRead read;
     private final Set<DelayedFetch> waiting;
-    private final List<Partition> partitions;
 
     /** Whether {@link #tryComplete} is already scheduled on the event loop. */
     private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
@@ -38,14 +36,11 @@ final class DelayedFetch implements ProgressListener {
         this.pendingResponse = pendingResponse;
         this.read = read;
         this.waiting = waiting;
-        this.partitions = read.partitions();
     }
 
     void start() {
         waiting.add(this);
-        for (Partition partition : partitions) {
-            partition.addProgressListener(this);
-        }
+        read.watch(this);
         timeout = connection.schedule(() -> connection.turns().execute(this::complete), read.waitMs());
         // Reads again, because records may have arrived before this request was registered.
         tryComplete();
@@ -64,8 +59,15 @@ final class DelayedFetch implements ProgressListener {
             return;
         }
         try {
-            if (read.mayComplete() && read.tryRead()) {
-                complete();
+            // A read may add partitions that were parked. They are checked again once they are watched.
+            while (read.mayComplete()) {
+                if (read.tryRead()) {
+                    complete();
+                    return;
+                }
+                if (!read.watch(this)) {
+                    return;
+                }
             }
         } catch (RuntimeException | Error unexpected) {
             fail(unexpected);
@@ -115,9 +117,7 @@ final class DelayedFetch implements ProgressListener {
         isDone = true;
         read.ended();
         waiting.remove(this);
-        for (Partition partition : partitions) {
-            partition.removeProgressListener(this);
-        }
+        read.unwatch(this);
         if (timeout != null) {
             timeout.cancel(false);
         }

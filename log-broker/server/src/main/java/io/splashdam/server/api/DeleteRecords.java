@@ -200,7 +200,7 @@ record DeleteRecords(
             return refused(wanted, ErrorCode.OFFSET_OUT_OF_RANGE);
         }
         try {
-            partition.log().retention().advanceStartOffset(offset);
+            partition.advanceStartOffset(offset);
         } catch (RuntimeException e) {
             log.error("Cannot delete the records of {} below {}", partition, offset, e);
             return refused(wanted, ErrorCode.KAFKA_STORAGE_ERROR);

@@ -6,6 +6,7 @@ import io.splashdam.broker.partition.FetchCheck;
 import io.splashdam.broker.partition.IsolationLevel;
 import io.splashdam.broker.partition.Leadership;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.partition.ProgressListener;
 import io.splashdam.broker.replication.FollowerFetch;
 import io.splashdam.server.net.Payload;
 import io.splashdam.server.wire.DecodedRequest;
@@ -44,14 +45,16 @@ final class FetchRead {
     private final RequestTimer.TimedRequest timedRequest;
     private final @Nullable FetchSession session;
     private final boolean isIncremental;
-    private final List<FetchRequest.FetchPartition> wanted;
+
     private final IsolationLevel isolation;
     private final int maxBytes;
     private final int minBytes;
-    private final List<PartitionRead> reads;
+    private final List<PartitionRead> reads = new ArrayList<>();
 
-    /** The partition of each element of {@link #wanted} at the last read, or null if this broker did not serve it. */
-    private final @Nullable Partition[] replicas;
+    /** The partitions of the last read, without those that the session has parked. */
+    private final List<Source> visited = new ArrayList<>();
+
+    private final Set<Partition> watched = new HashSet<>();
 
     /** Null unless the request is that of a follower. */
     private final @Nullable FetchThrottle throttle;
@@ -59,6 +62,10 @@ final class FetchRead {
     private final @Nullable ReplicaSelector selector;
     private boolean isFirstRead = true;
     private long readBytes;
+
+    /** The partition is null if this broker does not serve it. */
+    private record Source(
+            FetchRequest.FetchPartition wanted, @Nullable Partition partition) {}
 
     FetchRead(
             FetchSources sources,
@@ -73,7 +80,6 @@ final class FetchRead {
         this.requestContext = requestContext;
         this.session = found.session();
         this.isIncremental = found.isIncremental();
-        this.wanted = session == null ? request.partitions() : session.wanted();
         this.isolation = request.replicaId() >= 0 && sources.listener().isInterBroker()
                 ? IsolationLevel.FOLLOWER
                 : request.isolationLevel() == READ_COMMITTED
@@ -84,20 +90,25 @@ final class FetchRead {
                 requestContext.throttle().maxFetchBytes());
         this.maxBytes = Math.min(request.maxBytes(), allowedBytes);
         this.minBytes = Math.min(request.minBytes(), maxBytes);
-        this.reads = new ArrayList<>(wanted.size());
-        this.replicas = new Partition[wanted.size()];
         this.throttle = isolation == IsolationLevel.FOLLOWER ? new FetchThrottle(request.replicaId()) : null;
         this.selector = ReplicaSelector.of(sources, request);
     }
 
     /** Returns the heap that the request keeps while it waits. */
     long heapBytes() {
-        return decoded.heapBytes() + (isIncremental ? (long) wanted.size() * SESSION_PARTITION_BYTES : 0);
+        return decoded.heapBytes()
+                + (session != null && isIncremental ? (long) session.size() * SESSION_PARTITION_BYTES : 0);
     }
 
-    /** Returns how long the request waits. The wait ends early when the throttle allows withheld records. */
+    /**
+     * Returns how long the request waits. A follower's wait ends early when the throttle allows withheld records, or
+     * when it must show again that it follows the parked partitions.
+     */
     long waitMs() {
-        return throttle == null ? maxWaitMs() : Math.min(maxWaitMs(), throttle.delayMs());
+        if (throttle == null) {
+            return maxWaitMs();
+        }
+        return Math.min(session == null ? maxWaitMs() : session.untilFullReadMs(), throttle.delayMs());
     }
 
     private int maxWaitMs() {
@@ -109,29 +120,40 @@ final class FetchRead {
         timedRequest.ended(maxWaitMs());
     }
 
-    /** Returns the existing partitions, which may receive further records. */
-    List<Partition> partitions() {
-        List<Partition> partitions = new ArrayList<>(wanted.size());
-        for (Partition partition : replicas) {
-            if (partition != null) {
-                partitions.add(partition);
+    /** Adds a listener to all partitions that may receive records. Returns whether any of them did not have it yet. */
+    boolean watch(ProgressListener listener) {
+        if (session != null) {
+            session.addProgressListener(listener);
+        }
+        int before = watched.size();
+        for (Source each : visited) {
+            Partition partition = each.partition();
+            if (partition != null && watched.add(partition)) {
+                partition.addProgressListener(listener);
             }
         }
-        return partitions;
+        return watched.size() > before;
+    }
+
+    void unwatch(ProgressListener listener) {
+        if (session != null) {
+            session.removeProgressListener(listener);
+        }
+        watched.forEach(partition -> partition.removeProgressListener(listener));
     }
 
     /** Returns false if another read would still find neither records nor an error. It only compares offsets. */
     boolean mayComplete() {
-        for (int i = 0; i < replicas.length; i++) {
-            Partition partition = replicas[i];
+        for (Source each : visited) {
+            Partition partition = each.partition();
             if (partition == null
                     || partition.isClosed()
-                    || hasAwaitedHighWatermark(partition, wanted.get(i))
-                    || wanted.get(i).fetchOffset() < partition.readableEnd(isolation)) {
+                    || hasAwaitedHighWatermark(partition, each.wanted())
+                    || each.wanted().fetchOffset() < partition.readableEnd(isolation)) {
                 return true;
             }
         }
-        return false;
+        return session != null && session.hasWoken();
     }
 
     private boolean hasAwaitedHighWatermark(Partition partition, FetchRequest.FetchPartition each) {
@@ -154,51 +176,60 @@ final class FetchRead {
         if (throttle != null) {
             throttle.reset();
         }
+        visited.clear();
+        List<FetchRequest.FetchPartition> wanted =
+                session == null ? decoded.request().partitions() : session.wanted();
         int leftBytes = maxBytes;
         var authorization = new FetchAuthorization(sources.lookup(), requestContext.permissions(), decoded.request());
-        Set<Partition> seen = session == null && replicas.length > FEW_PARTITIONS ? new HashSet<>() : null;
+        Set<Partition> seen = session == null && wanted.size() > FEW_PARTITIONS ? new HashSet<>() : null;
         long bytes = 0;
         boolean isUrgent = false;
-        boolean isAnyHere = false;
-        for (int i = 0; i < replicas.length; i++) {
-            FetchRequest.FetchPartition each = wanted.get(i);
+        boolean isAnyHere = session != null && session.hasParked();
+        for (FetchRequest.FetchPartition each : wanted) {
             ErrorCode refusal = authorization.check(each.topic());
             if (!refusal.isNone()) {
-                reads.add(PartitionRead.unknown(each, refusal));
+                add(each, null, PartitionRead.unknown(each, refusal));
                 continue;
             }
             Partition partition = find(each);
             if (seen != null && partition != null && !seen.add(partition)) {
                 // Each repetition would be another read from the disk.
-                reads.add(PartitionRead.unknown(each, ErrorCode.INVALID_REQUEST));
+                add(each, null, PartitionRead.unknown(each, ErrorCode.INVALID_REQUEST));
                 continue;
             }
-            replicas[i] = partition;
             int leaderId = partition == null && selector != null
                     ? selector.preferredLeader(each)
                     : ReplicaSelector.THIS_BROKER;
             if (leaderId != ReplicaSelector.THIS_BROKER) {
-                reads.add(PartitionRead.redirected(each, leaderId, null));
+                add(each, null, PartitionRead.redirected(each, leaderId, null));
                 isAnyHere = true;
                 continue;
             }
             if (partition == null) {
                 ErrorCode error = sources.lookup().errorOfMissing(each.topic(), each.partition());
-                reads.add(PartitionRead.unknown(each, error));
+                add(each, null, PartitionRead.unknown(each, error));
                 // A follower may know of a new partition before its leader does.
                 isUrgent |= error == ErrorCode.NOT_LEADER_OR_FOLLOWER || isolation == IsolationLevel.FOLLOWER;
                 continue;
             }
             isAnyHere = true;
             PartitionRead read = readPartition(partition, each, Math.min(each.maxBytes(), leftBytes), bytes == 0);
-            reads.add(read);
+            boolean isDue = read.isUrgent() || hasAwaitedHighWatermark(partition, each);
+            if (isDue || read.bytes() > 0 || session == null || !session.tryPark(each, partition, isolation)) {
+                add(each, partition, read);
+            }
             bytes += read.bytes();
             leftBytes = Math.max(0, leftBytes - read.bytes());
-            isUrgent |= read.isUrgent() || hasAwaitedHighWatermark(partition, each);
+            isUrgent |= isDue;
         }
         isFirstRead = false;
         readBytes = bytes;
         return maxWaitMs() <= 0 || !isAnyHere || bytes >= minBytes || isUrgent;
+    }
+
+    private void add(FetchRequest.FetchPartition wanted, @Nullable Partition partition, PartitionRead read) {
+        visited.add(new Source(wanted, partition));
+        reads.add(read);
     }
 
     private PartitionRead readPartition(
@@ -307,11 +338,11 @@ final class FetchRead {
         List<NodeEndpoint> endpoints = new ArrayList<>();
         int copiedBytes = 0;
         int sendfileMinBytes = sources.config().current().fetch().sendfileMinBytes();
-        for (int i = 0; i < replicas.length; i++) {
+        for (int i = 0; i < reads.size(); i++) {
             PartitionRead read = reads.get(i);
-            Partition partition = replicas[i];
+            Partition partition = visited.get(i).partition();
             if (throttle != null && partition != null) {
-                throttle.onSent(partition, wanted.get(i).fetchOffset(), read.bytes());
+                throttle.onSent(partition, visited.get(i).wanted().fetchOffset(), read.bytes());
             }
             boolean mayCopy = hasSpareMemory && mayCopy(read.bytes(), copiedBytes, sendfileMinBytes);
             copiedBytes += mayCopy ? read.bytes() : 0;

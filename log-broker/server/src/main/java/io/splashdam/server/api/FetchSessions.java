@@ -23,7 +23,7 @@ public final class FetchSessions {
     static final long MIN_EVICTION_MS = 120_000;
 
     /** The estimated size of a partition in a session, without the name of its topic. */
-    private static final int PARTITION_BYTES = 240;
+    private static final int PARTITION_BYTES = 320;
 
     /** The default number of slots. A session counts at least as this part of the budget, so no user gets all slots. */
     private static final int SHARED_SLOTS = 1_000;
@@ -100,7 +100,7 @@ public final class FetchSessions {
         if (session.usesIds() != request.version() >= FIRST_WITH_IDS) {
             return SessionLookup.refused(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
         }
-        session.update(request, true);
+        session.update(request, true, nowMs);
         cachedSession.usedMs = nowMs;
         long more = sizeBytes(session.size(), session.usesIds()) - cachedSession.countedBytes;
         if (hasOverlongName(request) || !budget.admitGrowth(owner, more, "fetch session")) {
@@ -123,7 +123,7 @@ public final class FetchSessions {
         }
         CachedSession cachedSession =
                 new CachedSession(new FetchSession(freeId(), request.version() >= FIRST_WITH_IDS), owner);
-        cachedSession.session.update(request, false);
+        cachedSession.session.update(request, false, nowMs);
         cachedSession.usedMs = nowMs;
         byId.put(cachedSession.session.id(), cachedSession);
         count(cachedSession, bytes);
@@ -165,6 +165,7 @@ public final class FetchSessions {
     synchronized void remove(int id) {
         CachedSession removed = byId.remove(id);
         if (removed != null) {
+            removed.session.close();
             count(removed, -removed.countedBytes);
         }
     }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -37,7 +38,7 @@ final class FetchConnection implements LeaderConnection {
     private final int nodeId;
     private final long brokerEpoch;
     private final ReplicationConfig config;
-    private Map<Key, Position> session = new HashMap<>();
+    private final Map<Key, Position> session = new HashMap<>();
     private int sessionId = NO_SESSION;
     private int sessionEpoch;
 
@@ -57,7 +58,11 @@ final class FetchConnection implements LeaderConnection {
     }
 
     @Override
-    public void fetch(List<Position> positions, int maxWaitMs, Callback callback) {
+    public void fetch(
+            Map<TopicIdPartition, Position> positions,
+            Set<TopicIdPartition> changed,
+            int maxWaitMs,
+            Callback callback) {
         FetchRequestData request = new FetchRequestData()
                 .setReplicaState(
                         new FetchRequestData.ReplicaState().setReplicaId(nodeId).setReplicaEpoch(brokerEpoch))
@@ -66,20 +71,20 @@ final class FetchConnection implements LeaderConnection {
                 .setMaxBytes(config.responseMaxBytes())
                 .setSessionId(sessionId)
                 .setSessionEpoch(sessionEpoch);
-        Map<Key, Position> before = sessionId == NO_SESSION ? new HashMap<>() : session;
-        session = new HashMap<>();
-        for (Position position : positions) {
-            Key key = Key.of(position.id());
-            session.put(key, position);
-            if (!position.equals(before.remove(key))) {
-                add(request.topics(), key, position);
-            }
+        if (sessionId == NO_SESSION) {
+            session.clear();
         }
-        for (Key forgotten : before.keySet()) {
-            request.forgottenTopicsData()
-                    .add(new FetchRequestData.ForgottenTopic()
-                            .setTopicId(forgotten.topicId())
-                            .setPartitions(List.of(forgotten.partition())));
+        for (TopicIdPartition id : sessionId == NO_SESSION ? positions.keySet() : changed) {
+            Key key = Key.of(id);
+            Position position = positions.get(id);
+            if (position != null && !position.equals(session.put(key, position))) {
+                add(request.topics(), key, position);
+            } else if (position == null && session.remove(key) != null) {
+                request.forgottenTopicsData()
+                        .add(new FetchRequestData.ForgottenTopic()
+                                .setTopicId(key.topicId())
+                                .setPartitions(List.of(key.partition())));
+            }
         }
         connection.send(new PeerConnection.Request(
                 request,

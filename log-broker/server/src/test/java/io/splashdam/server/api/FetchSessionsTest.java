@@ -2,10 +2,14 @@ package io.splashdam.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.partition.IsolationLevel;
+import io.splashdam.broker.partition.Partition;
 import io.splashdam.server.wire.FetchRequest;
+import io.splashdam.server.wire.FetchedPartition;
 import io.splashdam.server.wire.RequestedTopic;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +19,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
 /** Tests incremental fetch sessions (KIP-227). */
@@ -69,6 +75,36 @@ class FetchSessionsTest {
                         .session())
                 .isNull();
         assertThat(sessions.size()).isZero();
+    }
+
+    @Test
+    void idlePartitionIsSkippedUntilItProgressesOrAllAreRead() {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            splashdam.client().createTopicIfAbsent("t", 1, Map.of());
+            Partition idle = splashdam
+                    .broker()
+                    .partitions()
+                    .of(splashdam.broker().image().topic("t").id(), 0);
+            FetchSession session = open(0).session();
+            BooleanSupplier park = () -> session.tryPark(partition(0, 0), idle, IsolationLevel.READ_COMMITTED);
+            LongConsumer fetchAt =
+                    nowMs -> sessions.find(request(session.id(), session.epoch(), List.of(), List.of()), nowMs, ALICE);
+            fetchAt.accept(1);
+            assertThat(park.getAsBoolean()).as("before the offsets are sent").isFalse();
+            session.updateSent(new FetchedPartition(TOPIC, 0).offsets(0, 0, 0));
+
+            for (Runnable wake : List.<Runnable>of(idle::notifyProgressListeners, () -> fetchAt.accept(500))) {
+                assertThat(park.getAsBoolean()).isTrue();
+                fetchAt.accept(499);
+                assertThat(session.wanted()).isEmpty();
+                wake.run();
+                assertThat(session.wanted()).hasSize(1);
+            }
+
+            assertThat(idle.pollReaders()).isTrue();
+            sessions.remove(session.id());
+            assertThat(idle.pollReaders()).as("a listener remains").isFalse();
+        }
     }
 
     @Test

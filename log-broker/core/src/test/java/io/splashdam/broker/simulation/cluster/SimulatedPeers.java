@@ -16,9 +16,11 @@ import io.splashdam.broker.replication.ReplicaLog;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
@@ -38,8 +40,36 @@ final class SimulatedPeers implements Peers {
     @Override
     public LeaderConnection connectToLeader(int leaderId, long brokerEpoch) {
         return new LeaderConnection() {
+            private final Map<TopicIdPartition, Position> session = new HashMap<>();
+            private final Map<TopicIdPartition, Fetched> sent = new HashMap<>();
+
+            /** Omits the partitions without news, as a fetch session does. */
+            private Map<TopicIdPartition, Fetched> news(Map<TopicIdPartition, Fetched> response) {
+                Map<TopicIdPartition, Fetched> news = new LinkedHashMap<>(response);
+                response.forEach((id, fetched) -> {
+                    if (!(fetched instanceof Records records)
+                            || records.batches().hasRemaining()) {
+                        sent.remove(id);
+                    } else if (fetched.equals(sent.put(id, fetched))) {
+                        news.remove(id);
+                    }
+                });
+                return news;
+            }
+
             @Override
-            public void fetch(List<Position> positions, int maxWaitMs, Callback callback) {
+            public void fetch(
+                    Map<TopicIdPartition, Position> all,
+                    Set<TopicIdPartition> changed,
+                    int maxWaitMs,
+                    Callback callback) {
+                (session.isEmpty() ? all.keySet() : changed)
+                        .forEach(id -> session.compute(id, (key, old) -> all.get(id)));
+                if (!session.equals(all)) {
+                    throw new AssertionError("Expected the session to have " + all + ", but it has " + session);
+                }
+                sent.keySet().retainAll(all.keySet());
+                List<Position> positions = List.copyOf(all.values());
                 cluster.call(
                         process,
                         leaderId,
@@ -50,7 +80,7 @@ final class SimulatedPeers implements Peers {
                                     .anyMatch(each -> each instanceof Diverged || each instanceof OutOfRange)) {
                                 cluster.beforeLogChange(process.host());
                             }
-                            callback.onResponse(response, () -> {});
+                            callback.onResponse(news(response), () -> {});
                         },
                         () -> callback.onFailure("no response"));
             }
