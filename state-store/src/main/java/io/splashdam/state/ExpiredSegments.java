@@ -1,25 +1,17 @@
 package io.splashdam.state;
 
-import java.util.NavigableSet;
-import java.util.concurrent.ConcurrentSkipListSet;
-
 /**
  * Decides when a store with a cache deletes its expired segments: after it has grown by at least the size of the cache
  * since they expired. The cache of Kafka Streams returns expired entries until newer ones evict them, and applications
  * rely on that. The decision depends only on the writes, not on commits (ADR 66).
  *
- * <p>Owned by the task's thread. Queries of other threads call {@link #after}.
+ * <p>Owned by the task's thread.
  */
 final class ExpiredSegments {
     /** The size of an entry without its key and value. An entry in the cache of Kafka Streams is larger. */
     private static final int ENTRY_BYTES = 48;
 
     private final long cacheBytes;
-
-    /** The segments that may contain entries. There can be long gaps between them. */
-    private final NavigableSet<Long> used = new ConcurrentSkipListSet<>();
-
-    private long lastUsed = -1;
 
     /** The growth of the store since {@link #wasFirstLive} was set. */
     private long grownBytes;
@@ -47,26 +39,7 @@ final class ExpiredSegments {
         long first = wasFirstLive;
         wasFirstLive = firstLive;
         grownBytes = 0;
-        used.headSet(first).clear();
+
         return first;
-    }
-
-    void onUsed(long segment) {
-        if (segment != lastUsed) {
-            used.add(segment);
-            lastUsed = segment;
-        }
-    }
-
-    /** Returns the next segment that may contain entries, or {@link Long#MAX_VALUE} if there is none. */
-    long after(long segment) {
-        Long next = used.higher(segment);
-        return next == null ? Long.MAX_VALUE : next;
-    }
-
-    /** Returns the previous segment that may contain entries, or -1 if there is none. */
-    long before(long segment) {
-        Long previous = used.lower(segment);
-        return previous == null ? -1 : previous;
     }
 }

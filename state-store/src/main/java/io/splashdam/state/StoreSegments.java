@@ -1,6 +1,9 @@
 package io.splashdam.state;
 
 import java.nio.ByteBuffer;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,11 @@ final class StoreSegments {
 
     private final RawStore store;
     private final StoreShape shape;
+
+    /** The segments that may contain entries. There can be years between them, and before the first watermark. */
+    private final NavigableSet<Long> used = new ConcurrentSkipListSet<>();
+
+    private long lastUsed = -1;
     private volatile boolean isRestored;
     private boolean usesWatermarks;
     private volatile long last = -1;
@@ -69,11 +77,11 @@ final class StoreSegments {
 
     /** Returns the next segment that may contain entries. It can be after the {@linkplain #last last} one. */
     long after(long segment) {
-        return expired == null ? segment + 1 : expired.after(segment);
+        return Objects.requireNonNullElse(used.higher(segment), Long.MAX_VALUE);
     }
 
     private long before(long segment) {
-        return expired == null ? segment - 1 : expired.before(segment);
+        return Objects.requireNonNullElse(used.lower(segment), -1L);
     }
 
     /** Returns true if the segment of a timestamp has been deleted. */
@@ -125,8 +133,9 @@ final class StoreSegments {
         if (segment > last) {
             last = segment;
         }
-        if (expired != null) {
-            expired.onUsed(segment);
+        if (segment != lastUsed) {
+            used.add(segment);
+            lastUsed = segment;
         }
     }
 
@@ -145,6 +154,8 @@ final class StoreSegments {
 
     private void deleteBefore(long segment) {
         if (segment > firstKept) {
+            // A cursor over the windows that have just closed may still read the segments that are deleted now.
+            used.headSet(firstKept).clear();
             firstKept = segment;
             store.deleteBelow(prefix(segment));
         }
@@ -165,6 +176,8 @@ final class StoreSegments {
     /** Discards the state of this object, because the store has been emptied or reset. */
     void reset() {
         isRestored = false;
+        used.clear();
+        lastUsed = -1;
         last = -1;
         streamTimeMs = UNKNOWN_MS;
         firstKept = 0;
@@ -306,13 +319,15 @@ final class StoreSegments {
         }
     }
 
-    /** Finds the last segment with one seek for each segment, of which there are few. */
+    /** Finds the segments with one seek for each, of which there are few. */
     private void readFromStore() {
         long segment = 0;
         if (store.external() != null) {
             // Each seek would read all later entries of an external store.
-            try (StateCursor cursor = store.reverseRange(prefix(0), prefix(Long.MAX_VALUE))) {
-                last = cursor.next() ? ByteBuffer.wrap(cursor.key()).getLong() : -1;
+            try (StateCursor cursor = store.range(prefix(0), prefix(Long.MAX_VALUE))) {
+                while (cursor.next()) {
+                    onUsed(ByteBuffer.wrap(cursor.key()).getLong());
+                }
             }
         }
         while (store.external() == null) {
