@@ -195,7 +195,9 @@ public final class StreamStreamJoin implements Operator {
 
     private void await(Row in) {
         long timestampMs = in.timestampMs();
-        if (waiting == null || Math.max(0L, timestampMs + afterMs) < time.streamTimeMs()) {
+        // Kafka Streams ignores the grace period here, although a match may still arrive.
+        long graceMs = taskProgress.usesWatermarks() ? plan.windows().gracePeriodMs() : 0;
+        if (waiting == null || Math.max(0L, timestampMs + afterMs + graceMs) < time.streamTimeMs()) {
             emit(in, null, timestampMs);
         } else {
             time.addWaiting(timestampMs);
@@ -227,7 +229,10 @@ public final class StreamStreamJoin implements Operator {
             resume(records);
         }
         long graceMs = plan.windows().gracePeriodMs();
-        if (!time.mayHaveExpired(afterMs + graceMs)) {
+        // Kafka Streams may release a record long after its time. Behind a watermark, it would then be late.
+        boolean isExact = taskProgress.usesWatermarks();
+        long shortestMs = (isExact ? Math.min(beforeMs, afterMs) : afterMs) + graceMs;
+        if (!time.mayHaveExpired(shortestMs)) {
             return false;
         }
         time.earliestWaiting(Long.MAX_VALUE);
@@ -250,7 +255,9 @@ public final class StreamStreamJoin implements Operator {
                     isLeftOpen |= next.isLeft();
                     isRightOpen |= !next.isLeft();
                     // Kafka Streams visits each duplicate, and the last visited record determines the next search.
-                    if (isLeftOpen && isRightOpen && next.values().size() > 1) {
+                    if (isExact
+                            ? next.timestampMs() + shortestMs >= time.streamTimeMs()
+                            : isLeftOpen && isRightOpen && next.values().size() > 1) {
                         break;
                     }
                 } else {
@@ -261,6 +268,9 @@ public final class StreamStreamJoin implements Operator {
         }
         released.forEach(records::delete);
         time.scanFrom(firstOpenMs);
+        if (isExact) {
+            time.earliestWaiting(firstOpenMs);
+        }
         return !released.isEmpty();
     }
 
