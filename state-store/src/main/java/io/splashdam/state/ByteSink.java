@@ -88,6 +88,17 @@ public final class ByteSink {
         bytes[size++] = (byte) rest;
     }
 
+    /** Writes a signed number in the zig-zag encoding of Kafka's records. */
+    public void writeVarlong(long value) {
+        room(10);
+        long rest = (value << 1) ^ (value >> 63);
+        while ((rest & ~0x7FL) != 0) {
+            bytes[size++] = (byte) (rest | 0x80);
+            rest >>>= 7;
+        }
+        bytes[size++] = (byte) rest;
+    }
+
     /** Writes UTF-8. Short text of ASCII characters, the common case, takes one pass and makes no object. */
     public void writeUtf8(String text) {
         int length = text.length();

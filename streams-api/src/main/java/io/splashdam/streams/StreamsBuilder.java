@@ -126,7 +126,7 @@ public class StreamsBuilder {
     }
 
     /**
-     * Reads the topics whose names match a pattern. New topics are found only with {@code exchange=topic} on a cluster. It uses the application's default
+     * Reads the topics whose names match a pattern. New topics are found only by instances that share their tasks on a cluster. It uses the application's default
      * serdes.
      */
     public <K, V> KStream<K, V> stream(Pattern topicPattern) {

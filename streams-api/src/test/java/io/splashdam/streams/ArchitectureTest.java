@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.splashdam.broker.record.RowBlock;
 import io.splashdam.streams.errors.TaskCorruptedException;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
@@ -61,7 +62,7 @@ class ArchitectureTest {
             Set.of("engine.kafka"),
             Set.of("engine.runtime"),
             Set.of("engine.assignment", "engine.dsl"),
-            Set.of("engine.async", "engine.delay"),
+            Set.of("engine.async", "engine.delay", "engine.exchange"),
             Set.of("engine.task"),
             Set.of("engine.processor"),
             Set.of("engine.operator.foreignkey"),
@@ -148,12 +149,14 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("io.splashdam.streams.embedded..")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "io.splashdam.broker.local..",
-                    "io.splashdam.broker",
-                    "io.splashdam.broker.record..",
-                    "io.splashdam.broker.ring..");
+            .dependOnClassesThat(resideInAnyPackage(
+                            "io.splashdam.broker.local..",
+                            "io.splashdam.broker",
+                            "io.splashdam.broker.record..",
+                            "io.splashdam.broker.ring..")
+                    // The format of blocks, which the engine shares with the commands and the console.
+                    .and(not(JavaClass.Predicates.belongToAnyOf(
+                            RowBlock.class, io.splashdam.broker.record.RecordHeader.class))));
 
     /** Other packages may use the records of Kafka's clients, and the API may create clients. */
     @ArchTest

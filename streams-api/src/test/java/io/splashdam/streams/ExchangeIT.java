@@ -1,7 +1,6 @@
 package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
@@ -11,7 +10,6 @@ import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
-import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;
@@ -108,24 +106,6 @@ class ExchangeIT {
             if (guarantee == ProcessingGuarantee.EXACTLY_ONCE) {
                 awaitCounts(Map.of("a", 3L, "b", 1L, "c", 1L));
             }
-        }
-    }
-
-    @Test
-    void anApplicationKeepsItsExchange() {
-        try (KafkaStreams app = app(WordCountAppIT.wordCount(), Exchange.TOPIC, "state")) {
-            app.start();
-        }
-        try (KafkaStreams app = app(WordCountAppIT.wordCount(), Exchange.LOCAL, "state")) {
-            assertThatThrownBy(app::start)
-                    .isInstanceOf(StartFailure.class)
-                    .hasMessageContaining("were made with exchange=topic, but the setting is exchange=local");
-        }
-        try (KafkaStreams app = app(WordCountAppIT.wordCount(), Exchange.LOCAL, "elsewhere")) {
-            assertThatThrownBy(app::start)
-                    .isInstanceOf(StartFailure.class)
-                    .hasMessageContaining("Topic word-count-counts-repartition exists")
-                    .hasMessageContaining("set exchange=topic");
         }
     }
 

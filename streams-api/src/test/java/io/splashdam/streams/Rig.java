@@ -89,7 +89,9 @@ final class Rig implements AutoCloseable {
     }
 
     KafkaStreams start(Mode mode, Topology topology, Properties settings) {
-        settings.putIfAbsent("exchange", mode == Mode.MEMBER ? "topic" : "local");
+        if (mode == Mode.STANDALONE) {
+            settings.putIfAbsent("exchange", "local");
+        }
         LogClient log = mode == Mode.EMBEDDED ? Embedded.on(splashdam) : KafkaCluster.at(bootstrap(), Map.of());
         KafkaStreams app = new KafkaStreams(topology, new StreamsConfig(settings), log);
         started.add(app);

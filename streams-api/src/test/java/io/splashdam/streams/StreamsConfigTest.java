@@ -101,7 +101,7 @@ class StreamsConfigTest {
                 .hasMessageContainingAll("application.id", "a b", "expected letters");
         assertThatThrownBy(() -> parse(Map.of())).hasMessageContainingAll("Missing", "application.id");
         assertThatThrownBy(() -> parse(Map.of("application.id", "a", "exchange", "radio")))
-                .hasMessageContainingAll("exchange", "radio", "local, topic");
+                .hasMessageContainingAll("exchange", "radio", "local, packed, topic");
     }
 
     @Test

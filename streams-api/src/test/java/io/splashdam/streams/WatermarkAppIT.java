@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Windows that close by watermarks, in the broker's process. */
 class WatermarkAppIT {
@@ -74,24 +76,34 @@ class WatermarkAppIT {
                         .isEqualTo(expected));
     }
 
-    @Test
-    void anIdlePartitionDoesNotHoldWindowsBackAndARestartDoesNotCloseThemAgain() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL", "PACKED"})
+    void anIdlePartitionDoesNotHoldWindowsBackAndARestartDoesNotCloseThemAgain(Exchange exchange) throws Exception {
         new Lines(splashdam.client()).write(0, "1", "2", "10");
-        try (KafkaStreams app = app(Exchange.LOCAL)) {
+        try (KafkaStreams app = app(exchange)) {
             app.start();
             awaitClosed(Map.of("closed-2", 1L));
         }
         new Lines(splashdam.client()).write(0, "11", "12", "20");
-        try (KafkaStreams app = app(Exchange.LOCAL)) {
+        try (KafkaStreams app = app(exchange)) {
             app.start();
             awaitClosed(Map.of("closed-2", 1L, "closed-3", 1L));
         }
     }
 
     @Test
-    void topicsBetweenSubTopologiesAreRefused() {
+    void topicsInTheFormatOfKafkaStreamsAreRefused() {
         try (KafkaStreams app = app(Exchange.TOPIC)) {
-            assertThatThrownBy(app::start).isInstanceOf(StartFailure.class).hasMessageContaining("exchange=local");
+            assertThatThrownBy(app::start).isInstanceOf(StartFailure.class).hasMessageContaining("exchange=packed");
+        }
+    }
+
+    @Test
+    void yearsWithoutRecordsAreSkipped() {
+        new Lines(splashdam.client()).write(0, "1700000000000", "1700000000001", "1750000000000");
+        try (KafkaStreams app = app(Exchange.LOCAL)) {
+            app.start();
+            awaitClosed(Map.of("closed-2", 1L));
         }
     }
 }

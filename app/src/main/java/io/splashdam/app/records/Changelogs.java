@@ -61,6 +61,7 @@ final class Changelogs implements AutoCloseable {
             read(StoreDefinitions.topic(applicationId), null, latest);
             latest.sorted()
                     .forEach(record -> stores.put(text(record.key()), StoreDefinition.parse(text(record.value()))));
+            stores.remove(StoreDefinitions.EXCHANGE);
             return stores;
         }
         for (String topic : topics) {

@@ -1,5 +1,6 @@
 package io.splashdam.app.records;
 
+import io.splashdam.broker.record.RowBlock;
 import io.splashdam.shell.ByteFormat;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -14,6 +16,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 
 /** Polls records and prints them. Used by the command's thread. */
 final class RecordPrinter {
@@ -97,7 +100,9 @@ final class RecordPrinter {
     /** Returns false if the record was skipped. */
     boolean print(ConsumerRecord<byte[], byte[]> record) throws IOException {
         try {
-            format.write(record, out);
+            for (ConsumerRecord<byte[], byte[]> row : rowsOf(record)) {
+                format.write(row, out);
+            }
             return true;
         } catch (ByteFormat.Mismatch mismatch) {
             if (skipsUnreadable) {
@@ -109,6 +114,32 @@ final class RecordPrinter {
                             + mismatch.getMessage(),
                     "choose --key-format, --key-window and --value-format, or pass --skip-message-on-error to consume");
         }
+    }
+
+    /** Returns the rows that {@code exchange=packed} has put into a record, or else the record. */
+    private static List<ConsumerRecord<byte[], byte[]>> rowsOf(ConsumerRecord<byte[], byte[]> record) {
+        byte[] value = record.key() == null ? record.value() : null;
+        List<RowBlock.Row> rows = value == null ? null : RowBlock.rowsOf(value, 0, value.length);
+        return rows == null
+                ? List.of(record)
+                : rows.stream().map(row -> asRecord(row, record)).toList();
+    }
+
+    private static ConsumerRecord<byte[], byte[]> asRecord(RowBlock.Row row, ConsumerRecord<?, ?> block) {
+        var headers = new RecordHeaders();
+        row.headers().forEach(header -> headers.add(header.key(), header.value()));
+        return new ConsumerRecord<>(
+                block.topic(),
+                block.partition(),
+                block.offset(),
+                row.timestampMs(),
+                block.timestampType(),
+                row.key() == null ? -1 : row.key().length,
+                row.value() == null ? -1 : row.value().length,
+                row.key(),
+                row.value(),
+                headers,
+                block.leaderEpoch());
     }
 
     /**

@@ -139,7 +139,7 @@ public final class PipelineEnd implements AutoCloseable {
             closing = new EndOfInput(
                     Objects.requireNonNull(stage.app()).internals(), List.of(Objects.requireNonNull(stage.part())));
         }
-        if (!closing.run(STEP_TIMEOUT)) {
+        if (!closing.run(null, STEP_TIMEOUT)) {
             return false;
         }
         closing = null;

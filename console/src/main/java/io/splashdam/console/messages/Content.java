@@ -1,8 +1,13 @@
 package io.splashdam.console.messages;
 
+import io.splashdam.broker.record.RecordView;
+import io.splashdam.broker.record.RowBlock;
 import io.splashdam.console.filter.Format;
 import io.splashdam.console.http.Refusal;
+import io.splashdam.console.read.BlockRows;
 import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,5 +48,24 @@ public record Content(String format, String text, int bytes, boolean isCut) {
                 format.print(buffer.array(), from, from + Math.min(size, maxBytes)),
                 size,
                 size > maxBytes);
+    }
+
+    /** Returns the value of a record. A block becomes a line for each row. */
+    static @Nullable Content ofValue(RecordView record, Format keyFormat, Format valueFormat, int maxBytes) {
+        List<RowBlock.Row> rows = BlockRows.of(record);
+        if (rows == null) {
+            return of(record.value(), valueFormat, maxBytes);
+        }
+        StringBuilder text = new StringBuilder(rows.isEmpty() ? "watermarks" : "a block of rows (" + rows.size() + ")");
+        rows.stream()
+                .takeWhile(row -> text.length() < maxBytes)
+                .forEach(row -> text.append("\n" + Instant.ofEpochMilli(row.timestampMs()) + "  "
+                        + text(row.key(), keyFormat, maxBytes) + "  " + text(row.value(), valueFormat, maxBytes)));
+        return new Content("rows", text.toString(), record.valueBytes(), text.length() >= maxBytes);
+    }
+
+    private static String text(byte @Nullable [] bytes, Format format, int maxBytes) {
+        Content content = of(bytes == null ? null : ByteBuffer.wrap(bytes), format, maxBytes);
+        return content == null ? "null" : content.text;
     }
 }

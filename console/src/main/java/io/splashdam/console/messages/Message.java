@@ -46,7 +46,7 @@ record Message(
                 record.sizeBytes(),
                 outcome,
                 Content.of(record.key(), keyFormat, MAX_CONTENT_BYTES),
-                Content.of(record.value(), valueFormat, MAX_CONTENT_BYTES),
+                Content.ofValue(record, keyFormat, valueFormat, MAX_CONTENT_BYTES),
                 record.headerCount() > NewRecord.MAX_HEADERS
                         ? List.of()
                         : record.headers().stream()

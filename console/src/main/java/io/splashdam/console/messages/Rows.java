@@ -108,7 +108,7 @@ final class Rows {
     }
 
     private Row row(int partition, RecordView record, Outcome outcome) {
-        Content value = Content.of(record.value(), valueFormat, PREVIEW_BYTES);
+        Content value = Content.ofValue(record, keyFormat, valueFormat, PREVIEW_BYTES);
         if (names == null) {
             names = value != null && value.format().equals("json") ? suggest(record) : List.of();
             columns = new Columns(names);

@@ -1,11 +1,14 @@
 package io.splashdam.console.search;
 
 import io.splashdam.broker.record.RecordView;
+import io.splashdam.broker.record.RowBlock;
+import io.splashdam.console.read.BlockRows;
 import io.splashdam.console.read.Gap;
 import io.splashdam.console.read.Outcome;
 import io.splashdam.console.read.TopicReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a query to consecutive offsets, and keeps the results so that they can be used from the newest to the oldest. */
@@ -63,7 +66,7 @@ final class Window implements TopicReader.Visitor {
     public void onRecord(RecordView record, Outcome outcome) {
         bytes += record.sizeBytes();
         boolean isInTime = record.timestampMs() >= query.fromMs() && record.timestampMs() <= query.toMs();
-        boolean isAccepted = isInTime && query.filter().matches(partition, record);
+        boolean isAccepted = isInTime && matches(record);
         boolean isMatch = isAccepted && (query.includesUncommitted() || !outcome.isUncommitted());
         Run run = isMatch && limit > 0 ? list(record.offset()) : runs.element();
         if (run.searched++ == 0) {
@@ -75,6 +78,14 @@ final class Window implements TopicReader.Visitor {
         if (isInTime && limit == 0) {
             histogram.add(record.timestampMs(), isMatch ? 1 : 0);
         }
+    }
+
+    private boolean matches(RecordView record) {
+        List<RowBlock.Row> rows = BlockRows.of(record);
+        return rows == null || rows.isEmpty()
+                ? query.filter().matches(partition, record)
+                : BlockRows.anyMatch(
+                        rows, record.offset(), row -> query.filter().matches(partition, row));
     }
 
     private Run list(long offset) {

@@ -115,6 +115,20 @@ class MessagesIT {
     }
 
     @Test
+    void theRowsOfABlockAreSearchedAndShown() {
+        // Two rows: a=x and b=y.
+        var batch = new BatchBuilder();
+        batch.begin(ByteBuffer.allocate(128));
+        batch.append(node.broker().clock().millis(), null, "splashdam-rows\1\2\2a\2x\0\2\2b\2y\0".getBytes(UTF_8));
+        node.client().append("orders", 0, batch.build());
+        try (Browser browser = Browser.open(api.console(), "topics/orders")) {
+            search(browser, "key = b and value = y").see("1 match").run("await page.click('tbody a')");
+            browser.see("1970-01-01T00:00:00.002Z", "aside");
+            search(browser, "key = b and value = x").see("0 matches");
+        }
+    }
+
+    @Test
     void uncommittedMessagesAreCountedAndShownOnRequest() {
         Map<String, Object> settings = Map.of("bootstrap.servers", node.listen(0), "transactional.id", "shop");
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {

@@ -66,6 +66,9 @@ public interface ChangelogReader extends AutoCloseable {
         /** Called for each header of a record, before {@link #accept}. */
         default void acceptHeader(String key, byte @Nullable [] value) {}
 
+        /** Called instead of {@link #accept} for a record without a key, which no store can hold. */
+        default void acceptWithoutKey(byte[] value, int valueAt, int valueLength) {}
+
         /**
          * Called for each record.
          *

@@ -101,9 +101,13 @@ final class EmbeddedChangelog implements ChangelogReader {
         cursor.open(view);
         RecordView record = cursor.record();
         while (cursor.next()) {
-            if (record.offset() >= fromOffset && record.offset() < toOffset && record.hasKey()) {
+            if (record.offset() >= fromOffset && record.offset() < toOffset) {
                 byte[] bytes = record.buffer().array();
                 int shift = record.buffer().arrayOffset();
+                if (!record.hasKey()) {
+                    sink.acceptWithoutKey(bytes, record.valuePosition() + shift, record.valueBytes());
+                    continue;
+                }
                 if (sink.needsHeaders()) {
                     record.headers().forEach(header -> sink.acceptHeader(header.key(), header.value()));
                 }

@@ -36,7 +36,7 @@ public record AsyncCall(
         if (!hasId()) {
             throw new IllegalStateException(
                     "A record of " + topic
-                            + " has no offset here, and so no id: call the service before the repartitioning or table, or with exchange=topic");
+                            + " has no offset here, and so no id: call the service before the repartitioning or table, or with exchange=packed");
         }
         return topic + "-" + partition + "-" + offset
                 + FIRST_PARTS.matcher("-" + part).replaceFirst("");

@@ -329,7 +329,7 @@ class BacklogIT {
             await().atMost(TIMEOUT).until(() -> app.failure() != null);
             assertThat(app.failure())
                     .hasMessageContaining("longer than transaction.timeout.ms (100 ms)")
-                    .hasMessageContaining("Increase producer.transaction.timeout.ms, or use exchange=topic");
+                    .hasMessageContaining("Increase producer.transaction.timeout.ms, or use exchange=packed");
         }
     }
 

@@ -12,7 +12,7 @@ enum Place {
     EMBEDDED(false, Exchange.LOCAL),
     EMBEDDED_WITH_TOPICS(false, Exchange.TOPIC),
     TCP_WITH_LOCAL_EXCHANGE(true, Exchange.LOCAL),
-    TCP(true, Exchange.TOPIC);
+    TCP(true, Exchange.PACKED);
 
     private final boolean isOverTcp;
     private final Exchange exchange;

@@ -64,7 +64,6 @@ final class Shared {
                 .with("state.dir", stateDir)
                 .with("default.key.serde", Serdes.String())
                 .with("default.value.serde", Serdes.Long())
-                .with("exchange", "topic")
                 .with("commit.interval.ms", 50)
                 .with("state.flush.interval.ms", 200)
                 .with("repartition.purge.interval.ms", 1000)

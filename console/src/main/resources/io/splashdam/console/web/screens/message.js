@@ -55,7 +55,8 @@ export function MessagePane({ topic, params: { partition, offset, keyFormat, val
 function Details({ topic, message, groups, onSent }) {
   const [{ Open }, setDialog] = useState({})
   const { partition, offset, key, value, headers, headerCount, transaction } = message
-  const isWhole = headers.length === headerCount && ![key, value, ...headers.map(each => each.value)].some(each => each?.isCut)
+  const isWhole = value?.format !== 'rows' && headers.length === headerCount &&
+    ![key, value, ...headers.map(each => each.value)].some(each => each?.isCut)
   const hasLongKey = key?.text.length > MAX_SHORT_CHARS
   return html`<h2>${key && !hasLongKey ? preview(key) : `Offset ${offset}`}</h2>
     <p class="dim">partition ${partition}, offset ${offset} · ${timestamp(message.timestampMs)} · ${bytes(message.bytes)}</p>
@@ -78,7 +79,7 @@ function Details({ topic, message, groups, onSent }) {
 }
 
 function commandFor(topic, { partition, offset, value }) {
-  const format = value && !['text', 'json'].includes(value.format) ? ` --value-format ${value.format}` : ''
+  const format = value && !['text', 'json', 'rows'].includes(value.format) ? ` --value-format ${value.format}` : ''
   return `splashdam consume --topic=${topic} --partition ${partition} --offset ${offset} -n 1 --isolation-level read_uncommitted${format}`
 }
 

@@ -92,7 +92,7 @@ public final class AppThreads {
         this.standbyListener = standbyListener;
         StartChecks.expectNoConnectors(topology);
         // As in Kafka Streams, the members of a group may share state.dir if they keep nothing on disk.
-        boolean isShareable = exchange() == Exchange.TOPIC
+        boolean isShareable = exchange().hasTopics()
                 && logClient.hasGroups()
                 && Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
                         .flatMap(part -> part.stores().stream())
@@ -110,25 +110,27 @@ public final class AppThreads {
      */
     void prepare() {
         deleteOutdatedStores();
-        boolean isInGroup = context.isInGroup(topology);
+
         if (config.isOn("create.missing.topics")) {
             StartChecks.createMissingTopics(topology, config, logClient);
         }
         topology = StartChecks.resolveTopics(topology, context, Map.of());
         ChangeCheck changes = new ChangeCheck(topology, config, logClient);
         changes.verify();
+        context.chosenExchange().set(changes.exchange());
+        boolean isInGroup = context.isInGroup(topology);
+        if (exchange() == Exchange.PACKED) {
+            topology = TaskPlan.watermarkRoutes(topology).withStores(topology);
+        }
         StateDirectory opened = Objects.requireNonNull(directory);
         AppStores openStores = openStores(opened);
         if (!topology.globals().isEmpty()) {
             globalStreamThread = globalThread(openStores);
         }
-        expectSameExchange(opened);
-        if (!topology.repartitions().isEmpty()) {
-            opened.storeExchange(exchange());
-        }
         changes.record(context.clock().millis());
         TopicWatch watch = new TopicWatch(topology, config, logClient, exchange(), this::usePlan);
         topicWatch = watch;
+        changes.onTopicsCreated(context.clock().millis());
         if (isInGroup) {
             Members sharing = new Members(watch, context, opened, openStores, server);
             members = sharing;
@@ -151,7 +153,6 @@ public final class AppThreads {
     void check(Map<String, Integer> planned) {
         deleteOutdatedStores();
         new ChangeCheck(StartChecks.resolveTopics(topology, context, planned), config, logClient).verify();
-        expectSameExchange(Objects.requireNonNull(directory));
     }
 
     /** Deletes stores that are from another log or older than a reset. Fails if a reset has not finished. */
@@ -170,13 +171,6 @@ public final class AppThreads {
                 this::globals);
         stores = open;
         return open;
-    }
-
-    private void expectSameExchange(StateDirectory opened) {
-        if (!topology.repartitions().isEmpty()) {
-            opened.checkExchange(exchange());
-        }
-        StartChecks.expectNoRepartitionTopics(topology, context);
     }
 
     private Exchange exchange() {
@@ -219,7 +213,7 @@ public final class AppThreads {
             endOfInput = new EndOfInput(
                     app, planned().groups().stream().flatMap(List::stream).toList());
         }
-        return endOfInput.run(timeout);
+        return endOfInput.run(members == null ? null : layout, timeout);
     }
 
     /** Returns {@link Election#activeServer}, which is null without an election. Thread-safe. */

@@ -90,7 +90,8 @@ public record CatchUp(Lifecycle app) {
                     between.addAll(read);
                 } else if (read.contains(sink.topic())) {
                     between.add(sink.topic());
-                } else if (resolved.isRepartition(sink.topic()) && app.context().exchange() == Exchange.TOPIC) {
+                } else if (resolved.isRepartition(sink.topic())
+                        && app.context().exchange().hasTopics()) {
                     between.add(Exchange.physical(app.context().applicationId(), sink.topic()));
                 }
             }

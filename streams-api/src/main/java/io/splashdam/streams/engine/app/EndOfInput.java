@@ -1,67 +1,155 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.runtime.EndMarks;
+import io.splashdam.streams.engine.runtime.Engine;
+import io.splashdam.streams.engine.runtime.GroupLayout;
+import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.TopologyNode;
+import io.splashdam.streams.processor.TaskId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Notifies the operators of an application that the input has ended, in topological order. Each operator receives all
- * upstream output before it is notified, so that no window closes before its last record.
+ * upstream output before it is notified, so that no window closes before its last record. The instances of a group
+ * therefore take each step together.
  *
  * <p>Owned by the thread that ends the application.
  */
 public final class EndOfInput {
+    private static final Logger log = LoggerFactory.getLogger(EndOfInput.class);
+    private static final long OTHERS_CHECK_MS = 50;
+
     private final Lifecycle app;
-    private final List<NodeRef> steps = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
     // The results of the current step, one for each thread.
     private final List<CompletableFuture<Boolean>> futures = new ArrayList<>();
     private int next;
+    private long deadlineNs;
+    private Set<TaskId> reported = Set.of();
 
-    private record NodeRef(int subTopology, String node) {}
+    /** @param number the place of the node in its sub-topology, from 1 */
+    private record Step(int subTopology, String node, int number) {}
 
-    /** Creates the steps for some sub-topologies of a started application, which are given in topological order. */
+    private record OpenStep(Step step, Set<TaskId> tasks) {}
+
+    /** Creates the steps for the sub-topologies of a started application, which are given in topological order. */
     public EndOfInput(Lifecycle app, List<SubTopology> parts) {
         this.app = app;
         for (SubTopology part : parts) {
-            for (TopologyNode topologyNode : part.nodes()) {
-                steps.add(new NodeRef(part.id(), topologyNode.name()));
+            for (int i = 0; i < part.nodes().size(); i++) {
+                if (part.nodes().get(i) instanceof ProcessorNode node
+                        && !node.stores().isEmpty()
+                        && !node.operator().emitsWatermarks()) {
+                    steps.add(new Step(part.id(), node.name(), i + 1));
+                }
             }
         }
     }
 
-    /** Continues where the last call stopped. Returns true if all operators have been notified, or false on timeout. */
-    public boolean run(Duration timeout) throws InterruptedException {
-        List<StreamThread> threads = app.started().threads();
-        CatchUp catchUp = new CatchUp(app);
-        long deadlineNs = System.nanoTime() + timeout.toNanos();
-        while (next < steps.size()) {
-            if (futures.isEmpty()) {
-                NodeRef step = steps.get(next);
-                threads.forEach(thread -> futures.add(thread.endInput(step.subTopology(), step.node())));
-            }
-            boolean hasForwarded = false;
-            for (CompletableFuture<Boolean> future : futures) {
-                try {
-                    hasForwarded |= future.get(Math.max(1, deadlineNs - System.nanoTime()), TimeUnit.NANOSECONDS);
-                } catch (TimeoutException e) {
-                    return false;
-                } catch (ExecutionException e) {
-                    throw new IllegalStateException("Expected a response from a stream thread, but it failed", e);
-                }
-            }
-            if (hasForwarded && !catchUp.await(Duration.ofNanos(Math.max(1, deadlineNs - System.nanoTime())))) {
+    /**
+     * Continues where the last call stopped. Returns true if all operators have been notified, or false on timeout.
+     *
+     * @param group the tasks of all instances, or null if this one has all tasks
+     */
+    public boolean run(@Nullable GroupLayout group, Duration timeout) throws InterruptedException {
+        deadlineNs = Lifecycle.deadlineNs(timeout);
+        try {
+            return group == null ? runAlone() : runInGroup(group);
+        } catch (TimeoutException e) {
+            return false;
+        }
+    }
+
+    private boolean runAlone() throws InterruptedException, TimeoutException {
+        for (; next < steps.size(); next++) {
+            Step step = steps.get(next);
+            if (onThreads(engine -> engine.endInput(step.subTopology(), step.node())) && !catchUp()) {
                 return false;
             }
             futures.clear();
-            next++;
         }
         return true;
+    }
+
+    /** Each step is derived from what has been committed, because tasks may move and instances may start again. */
+    private boolean runInGroup(GroupLayout group) throws InterruptedException, TimeoutException {
+        Optional<OpenStep> open = firstOpenStep(group);
+        while (catchUp()) {
+            Optional<Step> caughtUpFor = open.map(OpenStep::step);
+            open = firstOpenStep(group);
+            if (open.map(OpenStep::step).equals(caughtUpFor)) {
+                if (open.isEmpty()) {
+                    return true;
+                }
+                take(open.get());
+                open = firstOpenStep(group);
+            }
+        }
+        return false;
+    }
+
+    private Optional<OpenStep> firstOpenStep(GroupLayout group) {
+        EndMarks marks = new EndMarks(app.context().logClient(), app.context().applicationId(), group);
+        return steps.stream()
+                .map(step -> new OpenStep(step, marks.before(step.subTopology(), step.number())))
+                .filter(open -> !open.tasks().isEmpty())
+                .findFirst();
+    }
+
+    private void take(OpenStep open) throws InterruptedException, TimeoutException {
+        boolean hasOwnTasks = onThreads(engine ->
+                engine.endInput(open.tasks(), open.step().node(), open.step().number()));
+        futures.clear();
+        if (hasOwnTasks) {
+            return;
+        }
+        if (System.nanoTime() - deadlineNs < 0) {
+            Thread.sleep(OTHERS_CHECK_MS);
+            return;
+        }
+        if (!reported.equals(open.tasks())) {
+            reported = open.tasks();
+            log.warn(
+                    "Application {}: the tasks {} of other instances have not ended their input. Each instance has to call endInput",
+                    app.context().applicationId(),
+                    reported);
+        }
+        throw new TimeoutException();
+    }
+
+    /** Runs a step on all threads, unless one is pending there. Returns true if it has returned true on any. */
+    private boolean onThreads(Predicate<Engine> step) throws InterruptedException, TimeoutException {
+        if (futures.isEmpty()) {
+            app.started().threads().forEach(thread -> futures.add(thread.endInput(step)));
+        }
+        boolean result = false;
+        for (CompletableFuture<Boolean> future : futures) {
+            try {
+                result |= future.get(leftNs(), TimeUnit.NANOSECONDS);
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("Expected a response from a stream thread, but it failed", e);
+            }
+        }
+        return result;
+    }
+
+    private boolean catchUp() throws InterruptedException {
+        return new CatchUp(app).await(Duration.ofNanos(leftNs()));
+    }
+
+    private long leftNs() {
+        return Math.max(1, deadlineNs - System.nanoTime());
     }
 }

@@ -15,7 +15,9 @@ import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param clock the wall clock of punctuations and commits
  * @param waitsForCluster true if the instance connects to {@code bootstrap.servers}, which need not respond yet
+ * @param chosenExchange is set when the start has read the exchange of the last run
  */
 public record InstanceContext(
         AppSettings settings,
@@ -35,7 +38,8 @@ public record InstanceContext(
         ClientIds ids,
         AppMetrics metrics,
         InstantSource clock,
-        boolean waitsForCluster) {
+        boolean waitsForCluster,
+        AtomicReference<Exchange> chosenExchange) {
     private static final Logger log = LoggerFactory.getLogger(InstanceContext.class);
 
     /** Returns the context of an instance that connects to {@code bootstrap.servers}. */
@@ -50,7 +54,8 @@ public record InstanceContext(
         LogClient cluster =
                 KafkaCluster.at(settings.bootstrapServers(), Map.of(), clients).withSettings(settings.given());
         settings.logWarnings(cluster, supplier == null);
-        return new InstanceContext(settings, cluster, clients, ids, metrics(settings, ids, true), clock, true);
+        return new InstanceContext(
+                settings, cluster, clients, ids, metrics(settings, ids, true), clock, true, new AtomicReference<>());
     }
 
     /** Returns the context of an instance on a given log. It has built-in metrics only if its settings mention them. */
@@ -66,7 +71,8 @@ public record InstanceContext(
                 ids,
                 metrics(settings, ids, hasMetrics),
                 InstantSource.system(),
-                false);
+                false,
+                new AtomicReference<>());
     }
 
     private static ClientIds ids(AppSettings settings, String byDefault) {
@@ -83,12 +89,12 @@ public record InstanceContext(
     }
 
     Exchange exchange() {
-        return settings.exchange(logClient);
+        return Objects.requireNonNullElseGet(chosenExchange.get(), () -> settings.exchange(logClient));
     }
 
     /** A topology that has only global stores needs neither a group nor stream threads. */
     boolean isInGroup(ProcessorTopology topology) {
-        return exchange() == Exchange.TOPIC
+        return exchange().hasTopics()
                 && logClient.hasGroups()
                 && !topology.subTopologies().isEmpty();
     }

@@ -19,7 +19,6 @@ import io.splashdam.streams.errors.DeadLetter;
 import io.splashdam.streams.processor.TaskId;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -89,7 +88,7 @@ public final class InstanceReporter {
         AppSettings settings = context.settings();
         Map<String, String> shown = new TreeMap<>();
         shown.put("processing.guarantee", settings.text("processing.guarantee"));
-        shown.put("exchange", context.exchange().name().toLowerCase(Locale.ROOT));
+        shown.put("exchange", context.exchange().toString());
         shown.put("commit.interval.ms", Long.toString(settings.number("commit.interval.ms")));
         String deadLetterTopic = settings.handlers().deadLetterTopic();
         if (deadLetterTopic != null) {

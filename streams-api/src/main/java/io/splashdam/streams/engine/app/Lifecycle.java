@@ -8,7 +8,6 @@ import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.metrics.ThreadState;
-import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.ProcessingFailure;
@@ -134,7 +133,8 @@ public final class Lifecycle {
      */
     public synchronized void check(Map<String, Integer> planned) {
         expectCreated();
-        RequiredSerdes.check(topology, context.settings().serdes(), context.exchange() == Exchange.LOCAL);
+        RequiredSerdes.check(
+                topology, context.settings().serdes(), context.exchange().omitsValues());
         AppThreads opened = open();
         try {
             opened.check(planned);
@@ -149,7 +149,7 @@ public final class Lifecycle {
      * @param planned as in {@link #check}
      */
     public StatePlan plan(Map<String, Integer> planned) {
-        StartChecks.expectNoRepartitionTopics(topology, context);
+
         return new ChangeCheck(
                         StartChecks.resolveTopics(topology, context, planned), context.settings(), context.logClient())
                 .plan();
@@ -167,7 +167,8 @@ public final class Lifecycle {
 
     private synchronized void startNow() {
         expectCreated();
-        RequiredSerdes.check(topology, context.settings().serdes(), context.exchange() == Exchange.LOCAL);
+        RequiredSerdes.check(
+                topology, context.settings().serdes(), context.exchange().omitsValues());
         ApplicationHost console = context.logClient().host() instanceof ApplicationHost host ? host : null;
         advertise(console == null ? "" : console.advertisedAddress());
         AppThreads opened = open();

@@ -5,15 +5,10 @@ import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.Repartition;
-import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 
-/** Creates and checks the repartition topics of an application. They exist only with {@code exchange=topic}. */
+/** Creates and checks the repartition topics of an application. They do not exist with {@code exchange=local}. */
 final class RepartitionTopics {
     /**
      * The same settings as in Kafka Streams: records never expire, and the application deletes them after processing.
@@ -44,7 +39,6 @@ final class RepartitionTopics {
      * @throws StartFailure if a topic exists with a different number of partitions
      */
     void create(TaskPlan taskPlan) {
-        expectNoWatermarksBetween();
         taskPlan.repartitionPartitionCounts().forEach((name, partitions) -> {
             if (partitions == 0) {
                 // Its writer reads a pattern that matches no topic yet.
@@ -62,34 +56,5 @@ final class RepartitionTopics {
                                 + ": was a source topic given more partitions? Reset the application with `splashdam reset`");
             }
         });
-    }
-
-    private void expectNoWatermarksBetween() {
-        Set<Integer> byWatermark = WatermarkedSubTopologies.of(topology);
-        for (SubTopology part : topology.subTopologies()) {
-            for (SinkNode sink : part.sinks()) {
-                if (byWatermark.contains(part.id()) && topology.isRepartition(sink.topic())) {
-                    throw new StartFailure("Watermarks do not pass the topic between sub-topologies " + sink.topic()
-                            + ", and exchange=topic needs it; set exchange=local (one instance), or group by the key"
-                            + " that the source topic has");
-                }
-            }
-        }
-    }
-
-    /**
-     * Checks that no repartition topic exists.
-     *
-     * @throws StartFailure if one exists, because its records would be lost
-     */
-    void expectNone() {
-        for (Repartition each : topology.repartitions()) {
-            String topic = Exchange.physical(applicationId, each.topic());
-            if (logClient.partitionCount(topic) >= 0) {
-                throw new StartFailure("Topic " + topic + " exists: application " + applicationId
-                        + " has run with exchange=topic, but exchange=local is configured; an application cannot change its"
-                        + " exchange: set exchange=topic, or reset the application with `splashdam reset`");
-            }
-        }
     }
 }

@@ -3,7 +3,6 @@ package io.splashdam.streams.engine.app;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.TaskPlan;
@@ -56,13 +55,6 @@ public final class StartChecks {
                 context.exchange());
         checkOutputs(topology, config, logClient, planned.keySet());
         return topology;
-    }
-
-    /** Checks that an application with {@code exchange=local} has not run with repartition topics. */
-    static void expectNoRepartitionTopics(ProcessorTopology topology, InstanceContext context) {
-        if (context.exchange() == Exchange.LOCAL) {
-            new RepartitionTopics(topology, context.applicationId(), context.logClient(), Map.of()).expectNone();
-        }
     }
 
     /** Checks that the output topics exist and that the names of the changelogs are not too long. */

@@ -186,7 +186,7 @@ final class TopicWatch implements AutoCloseable {
     }
 
     private void createRepartitionTopics(ProcessorTopology topology, TaskPlan tasks) {
-        if (exchange == Exchange.TOPIC) {
+        if (exchange.hasTopics()) {
             new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings()).create(tasks);
         }
     }

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
 import io.splashdam.streams.engine.dsl.GeneratedNames;
+import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
@@ -9,7 +10,9 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
@@ -23,8 +26,10 @@ public final class ChangeCheck {
     private final String applicationId;
     private final AppSettings settings;
     private final LogClient logClient;
-    private final DeclaredState declared;
+
     private final StateNames names;
+    private ExchangeCheck exchange;
+    private DeclaredState declared;
     private StoredState stored;
     private StatePlan plan;
 
@@ -37,33 +42,39 @@ public final class ChangeCheck {
         this.applicationId = settings.applicationId();
         this.settings = settings;
         this.logClient = logClient;
-        this.declared = DeclaredState.of(topology, settings, settings.exchange(logClient));
         this.names = StateNames.of(settings);
-        this.stored = read();
-        this.plan = compare();
+        compare(topology);
         if (!plan.conflicts().isEmpty()) {
             // Another instance may have created its topics after they were listed.
-            this.stored = read();
-            this.plan = compare();
+            compare(topology);
         }
     }
 
-    private StoredState read() {
+    private void compare(ProcessorTopology topology) {
         Set<String> topics = ifAllowed("check its state", logClient::topics, Set.of());
-        Map<String, StoreDefinition> definitions = topics.contains(StoreDefinitions.topic(applicationId))
-                ? ifAllowed(
-                        "check the definitions of its stores",
-                        () -> StoreDefinitions.read(logClient, applicationId),
-                        Map.of())
-                : Map.of();
-        return topics.isEmpty()
+        Map<String, StoreDefinition> definitions = new TreeMap<>();
+        if (topics.contains(StoreDefinitions.topic(applicationId))) {
+            definitions.putAll(ifAllowed(
+                    "check the definitions of its stores",
+                    () -> StoreDefinitions.read(logClient, applicationId),
+                    Map.of()));
+        }
+        StoreDefinition recorded =
+                Objects.requireNonNullElse(definitions.remove(StoreDefinitions.EXCHANGE), StoreDefinition.UNKNOWN);
+        exchange = new ExchangeCheck(topology, settings, logClient, topics, recorded);
+        declared = DeclaredState.of(topology, settings, exchange.exchange());
+        stored = topics.isEmpty()
                 ? new StoredState(definitions, Set.of(), Set.of(), any -> false, any -> false, any -> false)
                 : new StateReader(logClient, applicationId)
                         .read(topics, definitions, Comparison.storedNames(declared, names));
+        StatePlan ofStores =
+                StatePlan.of(applicationId, new Comparison(declared, stored, names), settings.list(StatePlan.ACCEPT));
+        plan = exchange.change().map(ofStores::with).orElse(ofStores);
     }
 
-    private StatePlan compare() {
-        return StatePlan.of(applicationId, new Comparison(declared, stored, names), settings.list(StatePlan.ACCEPT));
+    /** Returns the exchange with which the application runs. */
+    public Exchange exchange() {
+        return exchange.exchange();
     }
 
     /** Returns what a start does with the state. */
@@ -78,7 +89,9 @@ public final class ChangeCheck {
      * @throws ConfigException if {@code state.changes.accept} has an unknown name
      */
     public void verify() {
-        if (!plan.conflicts().isEmpty() && settings.text("state.changes").equals("fail")) {
+        if (exchange.isRefused()
+                || (!plan.conflicts().isEmpty()
+                        && settings.text("state.changes").equals("fail"))) {
             throw new StartFailure(StartFailure.Kind.CHANGED_STATE, plan.explanation(""));
         }
         for (String entry : settings.list(StatePlan.ACCEPT)) {
@@ -98,6 +111,12 @@ public final class ChangeCheck {
             log.warn("{}\nIt starts anyway, because state.changes is warn.", plan.explanation(""));
         }
         warnOfTwins();
+        if (exchange() == Exchange.LOCAL && settings.exchange(logClient) != Exchange.LOCAL) {
+            log.warn(
+                    "Application {} runs on one instance only, with exchange=local, because it has done so before or has windows behind a"
+                            + " repartitioning without watermarks. To share its tasks, give such sources watermarks and set exchange=packed",
+                    applicationId);
+        }
         Map<String, StoreDefinition> changed = new LinkedHashMap<>();
         declared.stores().forEach(store -> changed.put(names.storedName(store.name()), store.definition()));
         for (StateChange change : plan.changes()) {
@@ -119,6 +138,9 @@ public final class ChangeCheck {
                 .map(names::storedName)
                 .filter(topic -> stored.definition(topic).isGivenUp())
                 .forEach(topic -> changed.put(topic, StoreDefinition.UNKNOWN));
+        if (!exchange.isChanged()) {
+            changed.putAll(exchange.unrecorded());
+        }
         if (!changed.isEmpty()) {
             boolean unused = ifAllowed(
                     "record the definitions of its stores",
@@ -127,6 +149,14 @@ public final class ChangeCheck {
                         return true;
                     },
                     false);
+        }
+    }
+
+    /** Completes a change of the exchange. Called after {@link #record}, when the repartition topics exist. */
+    public void onTopicsCreated(long nowMs) {
+        if (exchange.isChanged()) {
+            exchange.apply(nowMs);
+            log.info("Application {} has changed its exchange to {}", applicationId, exchange());
         }
     }
 

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.changes;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.StoreTypes;
@@ -47,8 +48,15 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
      * @param call the call that has added it, such as {@code count (Pages.java:30)}
      * @param inputs the topics in the log whose records reach the store, also through repartition topics
      * @param committedWith those topics whose offsets are committed together with its changes
+     * @param unordered if it has windows: the repartition topics before it that carry no watermarks
      */
-    record Store(String name, String call, StoreDefinition definition, Set<String> inputs, Set<String> committedWith) {
+    record Store(
+            String name,
+            String call,
+            StoreDefinition definition,
+            Set<String> inputs,
+            Set<String> committedWith,
+            List<String> unordered) {
         String label() {
             return call.isEmpty() ? name : name + " of " + call;
         }
@@ -114,9 +122,15 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         .collect(Collectors.toSet());
         Map<String, String> fields = fields(spec, topology.storeSerdes(spec.name()), settings.serdes());
         fields.put(StoreDefinition.SUB_TOPOLOGY, spec.isLogged() ? "" : String.valueOf(part.id()));
-        if (!topology.storeSerdes(spec.name()).windows().isEmpty()
-                && topics(sources).anyMatch(topology::isRepartition)) {
-            fields.put(StoreDefinition.EXCHANGE, exchange.name().toLowerCase(Locale.ROOT));
+        List<String> unordered = topology.storeSerdes(spec.name()).windows().isEmpty()
+                ? List.of()
+                : topics(sources)
+                        .filter(topology::isRepartition)
+                        .filter(topic ->
+                                !TaskPlan.watermarkRoutes(topology).topics().contains(topic))
+                        .toList();
+        if (!unordered.isEmpty()) {
+            fields.put(StoreDefinition.EXCHANGE, exchange.toString());
         }
         fields.put(StoreDefinition.METHOD, call == null ? "" : call.method());
         fields.put(StoreDefinition.POSITION, String.valueOf(position));
@@ -130,7 +144,8 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         .sorted()
                         .collect(Collectors.joining(",")));
         fields.values().removeIf(String::isEmpty);
-        return new Store(spec.name(), Objects.toString(call, ""), new StoreDefinition(fields), inputs, committedWith);
+        return new Store(
+                spec.name(), Objects.toString(call, ""), new StoreDefinition(fields), inputs, committedWith, unordered);
     }
 
     private static Map<String, String> fields(StoreSpec spec, StoreSerdes serdes, DefaultSerdes defaults) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes what a start of an application does with its state. Immutable.
@@ -28,6 +29,18 @@ public record StatePlan(
                 applicationId, changes, conflicts, conflicts.isEmpty() ? List.of() : remedies(comparison, accepted));
     }
 
+    /** Returns a copy with a further entry, whose problem contains its remedy. */
+    StatePlan with(StateChange added) {
+        List<StateChange> all =
+                Stream.concat(changes.stream(), Stream.of(added)).toList();
+        return new StatePlan(
+                applicationId,
+                all,
+                Stream.concat(conflicts.stream(), conflicts(List.of(added), List.of()).stream())
+                        .toList(),
+                remedies);
+    }
+
     private static List<StateChange> conflicts(List<StateChange> changes, List<String> accepted) {
         return changes.stream().filter(change -> change.isConflict(accepted)).toList();
     }
@@ -44,7 +57,7 @@ public record StatePlan(
         if (comparison.losesOrder()) {
             remedies.add(
                     "A repartition topic has no order by time, so windows behind it can drop much of a backlog as late."
-                            + " To keep the order, with one active instance, set exchange=local");
+                            + " Use Consumed.withWatermarks. Or, to keep the order with one active instance, set exchange=local");
         }
         if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.CHANGED)) {
             remedies.add("To let a changed store start empty, give it a new name.");

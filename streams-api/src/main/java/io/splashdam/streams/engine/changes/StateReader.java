@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
@@ -75,26 +76,41 @@ final class StateReader {
                 .anyMatch(end -> end > 0);
     }
 
-    private boolean hasUnread(String repartition) {
+    boolean hasUnread(String repartition) {
         return ends(Exchange.physical(applicationId, repartition)).entrySet().stream()
                 .anyMatch(end -> end.getValue() > offsets().getOrDefault(end.getKey(), 0L) && hasUnread(end.getKey()));
     }
 
-    /** Transaction markers and aborted records may follow the committed offset, so the records have to be read. */
+    /** Markers, watermarks and aborted records may follow the committed offset, so the records have to be read. */
     private boolean hasUnread(TopicPartition partition) {
-        boolean[] isFound = {false};
+        RowFinder rows = new RowFinder();
         try (ChangelogReader reader = logClient.changelog(partition.topic(), partition.partition())) {
             long at = Math.max(reader.beginningOffset(), offsets().getOrDefault(partition, 0L));
-            while (at < reader.endOffset() && !isFound[0]) {
-                long next = reader.read(
-                        at, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> isFound[0] = true);
+            while (at < reader.endOffset() && !rows.isFound) {
+                long next = reader.read(at, rows);
                 at = Math.max(next, reader.beginningOffset());
             }
         }
-        return isFound[0];
+        return rows.isFound;
     }
 
-    private Map<TopicPartition, Long> ends(String topic) {
+    private static final class RowFinder implements ChangelogReader.RecordReceiver {
+        boolean isFound;
+
+        @Override
+        public void accept(
+                long timestampMs, byte[] key, int keyAt, int keyLength, byte[] value, int valueAt, int valueLength) {
+            isFound = true;
+        }
+
+        @Override
+        public void acceptWithoutKey(byte[] value, int valueAt, int valueLength) {
+            RowBlock block = RowBlock.of(value, valueAt, valueLength);
+            isFound |= block == null || block.nextRow();
+        }
+    }
+
+    Map<TopicPartition, Long> ends(String topic) {
         return logClient.logEndOffsets(IntStream.range(0, logClient.partitionCount(topic))
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .collect(Collectors.toSet()));

@@ -58,7 +58,7 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The sub-topology of a store without a changelog. Its files belong to the ids of the tasks. */
     static final String SUB_TOPOLOGY = "sub-topology";
 
-    /** The exchange of a store with windows behind a repartitioning. */
+    /** The exchange of a store with windows behind a repartitioning without watermarks. */
     static final String EXCHANGE = "exchange";
 
     /** The method of the DSL and the input topics, which tell stores with generated names apart. */
@@ -168,7 +168,7 @@ public record StoreDefinition(Map<String, String> fields) {
 
     /** Returns true if the records, which have come in the order of their times, now pass a repartition topic. */
     boolean losesOrderOf(StoreDefinition stored) {
-        return get(EXCHANGE).equals("topic") && stored.get(EXCHANGE).equals("local");
+        return get(EXCHANGE).matches("topic|packed") && stored.get(EXCHANGE).equals("local");
     }
 
     private String shown(String field) {

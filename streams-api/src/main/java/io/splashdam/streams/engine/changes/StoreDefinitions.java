@@ -16,6 +16,9 @@ import java.util.TreeMap;
  * names under which the stores keep their data.
  */
 public final class StoreDefinitions {
+    /** The key of the entry that describes the exchange. No store can have this name. */
+    public static final String EXCHANGE = "@exchange";
+
     private StoreDefinitions() {}
 
     /** Returns the name of the topic. */

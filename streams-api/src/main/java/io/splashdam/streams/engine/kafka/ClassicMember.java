@@ -79,6 +79,7 @@ final class ClassicMember extends KafkaMember implements ConsumerRebalanceListen
 
     /** Called before the member joins. Its commits can fail from then on until it has received its assignment. */
     SubscriptionUserData onJoining() {
+        settleCommit();
         isJoining = true;
         joinId++;
         return new SubscriptionUserData(

@@ -257,6 +257,13 @@ record ClientSettings(
         return isIntercepted(given("producer."));
     }
 
+    boolean hasOwnPartitioner() {
+        Map<String, Object> all = given("producer.");
+        return all.containsKey(ProducerConfig.PARTITIONER_CLASS_CONFIG)
+                || Boolean.parseBoolean(String.valueOf(all.get(ProducerConfig.PARTITIONER_IGNORE_KEYS_CONFIG))
+                        .trim());
+    }
+
     /** Returns true if the producer compresses its batches. */
     boolean isCompressing() {
         return !"none".equals(given("producer.").getOrDefault(ProducerConfig.COMPRESSION_TYPE_CONFIG, "none"));

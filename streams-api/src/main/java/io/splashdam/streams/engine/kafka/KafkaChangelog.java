@@ -139,6 +139,9 @@ final class KafkaChangelog implements ChangelogReader {
         ByteBuffer key = KafkaClients.buffer(record.key());
         @Nullable ByteBuffer value = KafkaClients.buffer(record.value());
         if (key == null) {
+            ByteBuffer bytes = value == null ? ByteBuffer.allocate(0) : value;
+            sink.acceptWithoutKey(
+                    bytes.array(), bytes.arrayOffset() + bytes.position(), value == null ? -1 : value.remaining());
             return;
         }
         if (sink.needsHeaders()) {

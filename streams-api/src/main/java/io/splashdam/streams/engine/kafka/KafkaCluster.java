@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutputTransaction;
 import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.RecordSource;
+import io.splashdam.streams.engine.topology.Profile;
 import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -69,6 +70,9 @@ public final class KafkaCluster implements LogClient {
 
     private static final long AUTO_CREATE_TIMEOUT_MS = 20_000;
 
+    /** Limits a thread to 100 transactions a second (ADR 91). */
+    private static final long IDLE_COMMIT_INTERVAL_MS = 10;
+
     private final ClientSettings settings;
     private final SharedAdminClient admin;
     private final Map<String, String> firstTopicIds = new ConcurrentHashMap<>();
@@ -103,8 +107,8 @@ public final class KafkaCluster implements LogClient {
     }
 
     /**
-     * Creates the connection that {@code Embedded.on} returns on a node of a cluster. It keeps the defaults of an embedded
-     * log, and elects one node for work that cannot be shared. The other parameters are those of {@link #at}.
+     * Creates the connection that {@code Embedded.on} returns on a node of a cluster. It
+     * elects one node for work that cannot be shared. The other parameters are those of {@link #at}.
      */
     public static LogClient inNode(HostBroker host, String bootstrap, Map<String, ?> clientConfig) {
         return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), host, ClusterImage.OFFSETS_TOPIC);
@@ -300,6 +304,14 @@ public final class KafkaCluster implements LogClient {
         return settings.transactionTimeoutMs();
     }
 
+    @Override
+    public long idleCommitIntervalMs(ProcessingGuarantee guarantee, long busyIntervalMs) {
+        // Applications for Kafka Streams expect their caches to absorb the updates of a whole interval.
+        return guarantee == ProcessingGuarantee.EXACTLY_ONCE && !Profile.isKafkaStreams()
+                ? IDLE_COMMIT_INTERVAL_MS
+                : busyIntervalMs;
+    }
+
     /** Returns the modifiable ids of the transactions that have timed out while the application's functions ran. */
     Set<String> slowTransactionalIds() {
         return slowTransactionalIds;
@@ -307,7 +319,21 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public Exchange defaultExchange() {
-        return host == null ? Exchange.TOPIC : Exchange.LOCAL;
+        // Plug-ins of the clients expect to see each record.
+        boolean hasPlugIns =
+                hasOwnPartitioner() || settings.isProducerIntercepted() || settings.isIntercepted(ConsumerRole.MAIN);
+        return Profile.isKafkaStreams() || hasPlugIns ? Exchange.TOPIC : Exchange.PACKED;
+    }
+
+    @Override
+    public boolean hasOwnPartitioner() {
+        return settings.hasOwnPartitioner();
+    }
+
+    @Override
+    public boolean hasInstances(String applicationId) {
+        return admin.hasMembers(
+                Set.of(applicationId, LogClient.presenceGroup(applicationId), applicationId + "-election"));
     }
 
     @Override

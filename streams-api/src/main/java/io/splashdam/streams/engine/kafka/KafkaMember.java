@@ -45,6 +45,7 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
     private Collection<String> topics;
     private GroupMember.@Nullable Listener listener;
     private @Nullable RuntimeException failure;
+    private @Nullable KafkaTransaction transaction;
     private boolean isClosed;
 
     KafkaMember(
@@ -74,16 +75,25 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
 
     @Override
     public OutputTransaction transaction() {
-        return guarantee == ProcessingGuarantee.EXACTLY_ONCE
-                ? new KafkaTransaction(
-                        cluster,
-                        settings,
-                        applicationId,
-                        stableId,
-                        KafkaTransaction.Owner.MEMBER,
-                        () -> settings.clients().producer(settings.memberProducer(stableId)),
-                        () -> consumer().groupMetadata())
-                : new KafkaAtLeastOnce(cluster, settings, applicationId, this::commit);
+        if (guarantee != ProcessingGuarantee.EXACTLY_ONCE) {
+            return new KafkaAtLeastOnce(cluster, settings, applicationId, this::commit);
+        }
+        transaction = new KafkaTransaction(
+                cluster,
+                settings,
+                applicationId,
+                stableId,
+                KafkaTransaction.Owner.MEMBER,
+                () -> settings.clients().producer(settings.memberProducer(stableId)),
+                () -> consumer().groupMetadata());
+        return transaction;
+    }
+
+    /** Waits for a pending commit, which the coordinator would refuse in the next generation of the group. */
+    void settleCommit() {
+        if (transaction != null) {
+            transaction.settle();
+        }
     }
 
     private void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {

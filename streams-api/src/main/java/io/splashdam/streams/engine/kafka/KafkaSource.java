@@ -64,6 +64,9 @@ class KafkaSource implements RecordSource {
     /** The position after the records that have been fetched from each partition. */
     private final Map<org.apache.kafka.common.TopicPartition, Long> positions = new HashMap<>();
 
+    /** The partitions that have returned records since they were last found at their ends. */
+    private final Set<org.apache.kafka.common.TopicPartition> behind = new HashSet<>();
+
     /** The ids that the topics had when they were first assigned. */
     private final TopicIds topicIds;
 
@@ -128,6 +131,12 @@ class KafkaSource implements RecordSource {
     @Override
     public boolean hasFetched() {
         return !slices.isEmpty() || fetched.stream().anyMatch(records -> !isPaused(records.partition()));
+    }
+
+    @Override
+    public boolean hasBacklog() {
+        behind.removeIf(partition -> isReadToEnd(KafkaOffsets.fromKafka(partition)));
+        return !behind.isEmpty();
     }
 
     @Override
@@ -281,6 +290,7 @@ class KafkaSource implements RecordSource {
         if (assigned.containsKey(partition) && !createdAgain.contains(partition.topic())) {
             fetched.add(new FetchedRecords(partition, records, endPosition));
             positions.put(partition, endPosition);
+            behind.add(partition);
         }
     }
 

@@ -8,6 +8,8 @@ import io.splashdam.streams.engine.runtime.TopicIds;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,12 +36,17 @@ import org.slf4j.LoggerFactory;
  * many windows close at once, the same would happen in each attempt. The member therefore holds its records in memory
  * from then on, and its transactions last only as long as their commits.
  *
+ * <p>A commit runs on another thread. The producer cannot send meanwhile, so the next records wait in memory (ADR 91).
+ *
  * <p>Owned by a stream thread.
  */
 final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     private static final Logger log = LoggerFactory.getLogger(KafkaTransaction.class);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
     private static final long SLOW_CALL_MS = 500;
+
+    /** Processing stops when the records that wait for a pending commit have this size. */
+    private static final long MAX_WAITING_BYTES = 4 << 20;
 
     /** The producer's own default of {@code transaction.timeout.ms}. */
     private static final long PRODUCER_TIMEOUT_MS = 60_000;
@@ -54,10 +61,12 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     private final SentRecords sent;
     private final long timeoutMs;
     private final TopicIds topicIds;
-    private final ExecutorService offsetSender;
+    private final ExecutorService committer;
+    private final boolean isHoldingUntilCommit;
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
     private final Map<TopicPartition, String> metadata = new HashMap<>();
     private @Nullable Producer<byte[], byte[]> producer;
+    private @Nullable Commit pending;
     private boolean hasBegun;
 
     /** The time at which the application's functions have used up the open transaction, by {@link System#nanoTime}. */
@@ -105,11 +114,9 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
             Supplier<Producer<byte[], byte[]>> producerFactory,
             Supplier<ConsumerGroupMetadata> member) {
         this.sent = new SentRecords(cluster, settings, this);
-        if (cluster.slowTransactionalIds().contains(transactionalId)) {
-            sent.hold();
-        }
+        this.isHoldingUntilCommit = cluster.slowTransactionalIds().contains(transactionalId);
         this.topicIds = new TopicIds(cluster);
-        this.offsetSender = Executors.newSingleThreadExecutor(work -> new Thread(work, transactionalId + "-offsets"));
+        this.committer = Executors.newSingleThreadExecutor(work -> new Thread(work, transactionalId + "-commit"));
         this.timeoutMs = owner == Owner.MEMBER
                 ? settings.transactionTimeoutMs()
                 : settings.transactionTimeoutMs(PRODUCER_TIMEOUT_MS);
@@ -158,6 +165,21 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         return false;
     }
 
+    @Override
+    public boolean isHolding() {
+        if (pending != null && sent.heldBytes() > MAX_WAITING_BYTES) {
+            settle();
+        }
+        return pending != null || isHoldingUntilCommit;
+    }
+
+    /** Waits for a pending commit. Its result is reported by {@link PendingCommit#await}, as usual. */
+    void settle() {
+        if (pending != null) {
+            pending.settle();
+        }
+    }
+
     /** Begins a transaction if none is open. */
     @Override
     public void beforeSend() {
@@ -185,7 +207,7 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
             return new LogAccessFailure(
                     "A transaction of " + transactionalId + " was aborted after it had taken longer than"
                             + " transaction.timeout.ms (" + timeoutMs + " ms). Increase"
-                            + " producer.transaction.timeout.ms, or use exchange=topic, which continues in this case",
+                            + " producer.transaction.timeout.ms, or use exchange=packed, which continues in this case",
                     failure);
         }
         return KafkaFailure.ofWrite(settings, transactionalId, failure);
@@ -228,56 +250,105 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
      */
     @Override
     public long bufferedBytes() {
-        return sent.heldBytes();
+        // After a failed commit, the thread must come to its result soon.
+        return isHoldingUntilCommit || (pending != null && pending.failure != null) ? sent.heldBytes() : 0;
     }
 
     @Override
     public Map<TopicPartition, Long> commit() {
-        if (offsets.isEmpty() && !hasBegun && sent.heldBytes() == 0) {
-            return Map.of();
+        return isEmpty() ? Map.of() : beginCommit(() -> {}).await();
+    }
+
+    private boolean isEmpty() {
+        return offsets.isEmpty() && !hasBegun && sent.heldBytes() == 0;
+    }
+
+    @Override
+    public PendingCommit beginCommit(Runnable onCompletion) {
+        if (isEmpty()) {
+            return OutputTransaction.super.beginCommit(onCompletion);
         }
         holdIfTimedOut();
         isCommitting = true;
-        try {
-            sent.sendHeld();
-            sent.handleFailures();
-            beforeSend();
-            Producer<byte[], byte[]> open = producer();
-            if (offsets.isEmpty()) {
-                // The producer can send EndTxn ahead of the last records (docs/compatibility.md). That cannot happen
-                // after a call that has waited for its sender thread, such as this one or the one below.
-                open.flush();
-            } else {
-                sendOffsets(open);
-            }
-            open.commitTransaction();
-        } catch (KafkaException e) {
-            sent.handleRefusals();
-            resolveLostResponse(e);
+        sent.sendHeld();
+        sent.handleFailures();
+        beforeSend();
+        offsets.keySet().forEach(partition -> topicIds.remember(partition.topic()));
+        pending = new Commit(producer(), onCompletion);
+        return pending;
+    }
+
+    /** Only the calls of the producer run on the other thread. A failed commit stays pending until {@link #abort}. */
+    private final class Commit implements PendingCommit {
+        private final long slowNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SLOW_CALL_MS);
+        private final CompletableFuture<?> offsetsSent;
+        private final CompletableFuture<?> ended;
+        private @Nullable Map<TopicPartition, Long> ends;
+        private @Nullable RuntimeException failure;
+
+        Commit(Producer<byte[], byte[]> open, Runnable onCompletion) {
+            var next = KafkaOffsets.of(offsets, metadata);
+            ConsumerGroupMetadata group = member.get();
+            // The producer can send EndTxn ahead of the last records (docs/compatibility.md). That cannot happen
+            // after a call that has waited for its sender thread, as both of these do.
+            offsetsSent = CompletableFuture.runAsync(
+                    next.isEmpty() ? open::flush : () -> open.sendOffsetsToTransaction(next, group), committer);
+            ended = offsetsSent.thenRunAsync(open::commitTransaction, committer);
+            var unused = ended.whenComplete((done, cause) -> onCompletion.run());
         }
-        hasBegun = false;
-        Map<TopicPartition, Long> ends = sent.ends();
-        clear();
-        return ends;
+
+        /** A slow commit counts too, because only {@link #await} finds out whether it can ever end. */
+        @Override
+        public boolean isComplete() {
+            return ended.isDone() || System.nanoTime() - slowNs > 0;
+        }
+
+        @Override
+        public Map<TopicPartition, Long> await() {
+            settle();
+            if (failure != null) {
+                throw failure;
+            }
+            return Objects.requireNonNull(ends);
+        }
+
+        void settle() {
+            if (ends != null || failure != null) {
+                return;
+            }
+            try {
+                awaitResult();
+                ends = sent.ends();
+                clear();
+            } catch (RuntimeException e) {
+                failure = e;
+            }
+        }
+
+        private void awaitResult() {
+            try {
+                while (!hasEnded(ended)) {
+                    if (!offsetsSent.isDone()) {
+                        checkTopicIds();
+                    }
+                }
+            } catch (KafkaException e) {
+                sent.handleRefusals();
+                resolveLostResponse(e);
+            }
+        }
     }
 
     /**
      * The producer of kafka-clients 4.4 repeats the request with the old id of a topic that has been created again,
-     * until {@code max.block.ms} has passed. The call therefore runs on another thread. If it is slow, this one checks
-     * the ids of the topics.
+     * until {@code max.block.ms} has passed.
      */
-    private void sendOffsets(Producer<byte[], byte[]> open) {
-        offsets.keySet().forEach(partition -> topicIds.remember(partition.topic()));
-        var next = KafkaOffsets.of(offsets, metadata);
-        ConsumerGroupMetadata group = member.get();
-        Future<?> call = offsetSender.submit(() -> open.sendOffsetsToTransaction(next, group));
-        while (!hasEnded(call)) {
-            for (String topic : topicIds.topics()) {
-                if (topicIds.isCreatedAgain(topic)) {
-                    // An abort would wait behind the request.
-                    open.close(Duration.ZERO);
-                    throw KafkaFailure.createdAgain(topic);
-                }
+    private void checkTopicIds() {
+        for (String topic : topicIds.topics()) {
+            if (topicIds.isCreatedAgain(topic)) {
+                // An abort would wait behind the request.
+                producer().close(Duration.ZERO);
+                throw KafkaFailure.createdAgain(topic);
             }
         }
     }
@@ -300,6 +371,8 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         offsets.clear();
         metadata.clear();
         hasNewOffsets = false;
+        hasBegun = false;
+        pending = null;
         isCommitting = false;
     }
 
@@ -318,7 +391,8 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         // Closing with a timeout would wait for the response.
         producer().close(Duration.ZERO);
         // A new producer would fence an instance that has taken over, whose commits this one has not seen.
-        if (!hasNewOffsets || owner == Owner.ELECTED) {
+        // In a group, another member may have committed the same offsets.
+        if (!hasNewOffsets || owner != Owner.STANDALONE) {
             throw meaning;
         }
         log.warn("{}. Checking whether the commit succeeded", meaning.getMessage());
@@ -343,7 +417,7 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
                         e.getMessage());
             }
         }
-        hasBegun = false;
+        sent.discardHeld();
         clear();
     }
 
@@ -351,7 +425,7 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     public void close() {
         Producer<byte[], byte[]> open = producer;
         producer = null;
-        offsetSender.shutdownNow();
+        committer.shutdownNow();
         if (open != null) {
             open.close(CLOSE_TIMEOUT);
         }

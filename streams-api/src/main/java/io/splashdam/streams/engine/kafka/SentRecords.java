@@ -48,8 +48,8 @@ final class SentRecords {
     private record Refusal(
             Topic topic, ProducerRecord<byte[], byte[]> record, RuntimeException cause, RefusalHandler handler) {}
 
-    /** The records that wait for {@link #sendHeld}. Null if records are sent at once. */
-    private @Nullable Queue<Held> held;
+    /** The records that wait for {@link #sendHeld}. */
+    private final Queue<Held> held = new ArrayDeque<>();
 
     private long heldBytes;
 
@@ -59,6 +59,11 @@ final class SentRecords {
     interface Sender {
         /** Returns the producer. */
         Producer<byte[], byte[]> producer();
+
+        /** Returns true if the next record has to wait in memory. May block until there is room. */
+        default boolean isHolding() {
+            return false;
+        }
 
         /** Called before each record is sent. */
         default void beforeSend() {}
@@ -87,18 +92,13 @@ final class SentRecords {
         });
     }
 
-    /** Keeps all further records in memory until {@link #sendHeld} is called. */
-    void hold() {
-        held = new ArrayDeque<>();
-    }
-
     /** Returns the approximate size of the held records. It is 0 only if there are none. */
     long heldBytes() {
         return heldBytes;
     }
 
     void sendHeld() {
-        while (held != null && !held.isEmpty()) {
+        while (!held.isEmpty()) {
             Held next = held.remove();
             sendNow(next.record, next.callback);
         }
@@ -106,7 +106,8 @@ final class SentRecords {
     }
 
     private void send(ProducerRecord<byte[], byte[]> record, Callback callback) {
-        if (held == null) {
+        if (!sender.isHolding()) {
+            sendHeld();
             sendNow(record, callback);
         } else {
             held.add(new Held(record, callback));
@@ -196,11 +197,13 @@ final class SentRecords {
         return ends;
     }
 
+    void discardHeld() {
+        held.clear();
+        heldBytes = 0;
+    }
+
+    /** Forgets the records that have been sent. */
     void clear() {
-        if (held != null) {
-            held.clear();
-            heldBytes = 0;
-        }
         failure = null;
         refusals.clear();
         topics.values().forEach(topic -> {

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ExecutionException;
@@ -18,6 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -202,6 +204,21 @@ final class SharedAdminClient {
         return call("listing groups", client -> client.listGroups().valid()).stream()
                 .map(group -> group.groupId())
                 .toList();
+    }
+
+    /** Returns true if any of these groups has members. */
+    // Clients before 4.1 cannot list other groups.
+    @SuppressWarnings({"deprecation", "removal"})
+    boolean hasMembers(Set<String> groups) {
+        Stream<Optional<?>> states = ClientVersion.IS_CURRENT
+                ? call("listing groups", client -> client.listGroups().all()).stream()
+                        .filter(group -> groups.contains(group.groupId()))
+                        .map(group -> group.groupState())
+                : call("listing groups", client -> client.listConsumerGroups().all()).stream()
+                        .filter(group -> groups.contains(group.groupId()))
+                        .map(group -> group.state());
+        return states.flatMap(Optional::stream)
+                .anyMatch(state -> !state.toString().matches("Empty|Dead"));
     }
 
     /** Sends a request without waiting for its result. A failure is only logged. */

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.record.RowBlock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +23,13 @@ public final class Origin {
     private TopicPartition partition;
     private @Nullable TopicPartition read;
     private long readOffset;
+    private int row = -1;
 
     private Origin(Origin position, @Nullable Field key, @Nullable Field value, String number) {
         this(position.partition, key, value, number);
         this.read = position.read;
         this.readOffset = position.readOffset;
+        this.row = position.row;
     }
 
     private Origin(TopicPartition partition, @Nullable Field key, @Nullable Field value, String number) {
@@ -68,9 +71,19 @@ public final class Origin {
         return partition.topic();
     }
 
-    /** Returns the offset in {@link #partition}, or {@link #NO_OFFSET}. */
+    /** Sets the place of the record in its {@link RowBlock}. */
+    public void setRow(int index) {
+        row = index;
+    }
+
+    /** Returns the offset in {@link #partition}, the {@link #offsetOfRow}, or {@link #NO_OFFSET}. */
     public long offset() {
-        return partition == read ? readOffset : NO_OFFSET;
+        return partition != read ? NO_OFFSET : row < 0 ? readOffset : offsetOfRow(readOffset, row);
+    }
+
+    /** Returns the offset that functions see for a row of a block. They may rely on offsets being unique and rising. */
+    public static long offsetOfRow(long blockOffset, int index) {
+        return blockOffset * RowBlock.MAX_ROWS + index;
     }
 
     /**

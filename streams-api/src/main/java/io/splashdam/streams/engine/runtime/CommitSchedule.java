@@ -33,7 +33,7 @@ final class CommitSchedule {
         COMMIT
     }
 
-    /** @param hasQueued true if records have been read and not processed */
+    /** @param hasQueued true if records wait in the queues or in the log */
     record Work(
             boolean hasUncommitted,
             boolean isCommitting,

@@ -1,15 +1,20 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.operator.OperatorTimes;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Keeps the stream times of the tasks behind a repartitioning in memory, and of their operators, across restarts. These
@@ -28,6 +33,7 @@ final class DownstreamTimes {
 
     private final Map<String, Task> tasks = new TreeMap<>();
     private final Map<TopicPartition, Carrier> carriers = new HashMap<>();
+    private final Map<TopicPartition, Consumer<CommitMetadata>> readers = new HashMap<>();
 
     /** An input whose metadata holds the times of some tasks. */
     private static final class Carrier {
@@ -36,18 +42,43 @@ final class DownstreamTimes {
         long nextOffset;
     }
 
-    /** Adds a task that reads this repartition topic. */
-    void add(Task task, String topic) {
-        StateStores stores = task.stores();
-        String owner = stores == null
-                ? topic
-                : stores.all().stream()
-                        .map(store -> store.spec().storedName())
-                        .sorted()
-                        .findFirst()
-                        .orElse(topic);
-        String hash = Integer.toUnsignedString(owner.hashCode(), Character.MAX_RADIX);
-        tasks.put(PREFIX + hash + "_" + task.id().partition(), task);
+    /** Adds a task that reads a repartition topic, which would have the name {@code logTopic} in the log. */
+    void add(Task task, SubTopology part, String topic, String logTopic) {
+        tasks.put(entryOfTask(part, topic, task.id().partition()), task);
+        readers.put(
+                new TopicPartition(logTopic, task.id().partition()), times -> task.resume(task.source(topic), times));
+    }
+
+    private static String entryOfTask(SubTopology part, String topic, int partition) {
+        String owner = part.stores().stream()
+                .map(StoreSpec::storedName)
+                .sorted()
+                .findFirst()
+                .orElse(topic);
+        return PREFIX + Integer.toUnsignedString(owner.hashCode(), Character.MAX_RADIX) + "_" + partition;
+    }
+
+    /** Passes to the tasks the times that they have committed while the application had repartition topics. */
+    void resumeFromTopics(
+            Set<TopicPartition> committed, Function<Set<TopicPartition>, Map<TopicPartition, String>> read) {
+        readers.keySet().retainAll(committed);
+        read.apply(readers.keySet())
+                .forEach((partition, text) ->
+                        Objects.requireNonNull(readers.get(partition)).accept(resume(CommitMetadata.decode(text))));
+    }
+
+    /** Returns the metadata for a partition of a repartition topic, with the times that inputs have carried for its task. */
+    static CommitMetadata moveInto(
+            CommitMetadata own, Map<String, Long> carried, SubTopology part, String topic, int partition) {
+        String owner = PREFIX + partition;
+        Map<String, Long> timesMs = new TreeMap<>(own.emittedMs());
+        carried.forEach((name, timeMs) -> {
+            if (name.startsWith(owner + OperatorTimes.PREFIX)) {
+                timesMs.merge(name.substring(owner.length()), timeMs, Math::max);
+            }
+        });
+        long ofTaskMs = carried.getOrDefault(entryOfTask(part, topic, partition), TaskProgress.NONE);
+        return new CommitMetadata(Math.max(own.partitionTimeMs(), ofTaskMs), timesMs);
     }
 
     private static String ownerOfOperators(Task task) {

@@ -289,9 +289,21 @@ public final class Engine implements AutoCloseable {
      */
     public boolean endInput(int subTopology, String node) {
         commitIfNeeded();
-        boolean hasChanged = taskRunner.endInput(subTopology, node);
+        boolean hasChanged = taskRunner.endInput(task -> task.subtopology() == subTopology, node);
         commitIfNeeded();
         return hasChanged;
+    }
+
+    /**
+     * Does the same in some tasks of a group, and commits {@code number} as their {@linkplain EndMarks marks}.
+     *
+     * @return true if this engine runs any of them
+     */
+    public boolean endInput(Set<TaskId> tasks, String node, int number) {
+        commitIfNeeded();
+        taskRunner.endInput(tasks, node, number);
+        commitIfNeeded();
+        return tasks.stream().anyMatch(wiring::has);
     }
 
     /** Commits if there is something to commit, and waits for a pending commit otherwise. */
@@ -409,8 +421,10 @@ public final class Engine implements AutoCloseable {
         try {
             taskRunner.drainWithWatermarks();
             wiring.turn().flush(commitCycle::flush);
-            boolean hasRead = !nextOffsets.isEmpty() || commitOffsets.hasChosen();
+            taskRunner.sendBlocks();
+            wiring.topicWatermarks().store();
             commitOffsets.addTo(nextOffsets);
+            boolean hasRead = inputOffsets.differFromCommitted(nextOffsets);
             wiring.downstreamTimes().addOffsets(nextOffsets);
             storeFlush.onChanged(commitCycle.begin(nextOffsets, hasRead, onCompletion));
         } catch (OperatorFailure e) {

@@ -187,6 +187,7 @@ public final class GlobalStores implements AutoCloseable {
                     metrics,
                     false,
                     false,
+                    false,
                     new LocalPartitions(),
                     topic -> topic,
                     name -> name,

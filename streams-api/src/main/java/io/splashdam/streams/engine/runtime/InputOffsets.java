@@ -22,6 +22,11 @@ public final class InputOffsets {
         committed.putAll(nextOffsets);
     }
 
+    /** Returns false if a commit of these offsets changes none, as inside a block of rows. */
+    boolean differFromCommitted(Map<TopicPartition, Long> nextOffsets) {
+        return !committed.entrySet().containsAll(nextOffsets.entrySet());
+    }
+
     /** Returns the committed offset of a partition, or -1 if it is unknown. */
     public long committed(TopicPartition partition) {
         return committed.getOrDefault(partition, UNKNOWN);

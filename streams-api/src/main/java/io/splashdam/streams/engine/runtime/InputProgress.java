@@ -34,7 +34,8 @@ final class InputProgress {
 
     /** Returns the offset of the last record. There must be one. */
     long lastOffset() {
-        return lastOffset;
+        // A block counts when its last row has been processed.
+        return Math.min(lastOffset, nextOffset - 1);
     }
 
     /** Returns the highest timestamp, which is negative if there are no records. */

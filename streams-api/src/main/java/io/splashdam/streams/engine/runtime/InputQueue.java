@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.record.RowBlock;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.CommitMetadata;
@@ -8,6 +9,7 @@ import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,15 @@ final class InputQueue {
     private final Deque<SourceBatch> spare;
     private final InputLags lags;
     private @Nullable Worker worker;
+    private @Nullable PackedInput packed;
+    private boolean refusesBlocks;
+
+    /** The offset to commit. */
+    private long position;
+
+    // See EndMarks.
+    private long endMark;
+    private boolean isEndOfEarlierRun;
 
     /** True if the record at {@link #index} of the first part has been read. */
     private boolean isRead;
@@ -93,10 +104,42 @@ final class InputQueue {
     void resume(CommitMetadata committed) {
         partitionTimeMs = committed.partitionTimeMs();
         task.resume(input, committed);
+        endMark = EndMarks.of(committed);
+        isEndOfEarlierRun = true;
+        if (packed != null) {
+            packed.resume(committed);
+        }
     }
 
-    CommitMetadata commitMetadata() {
-        return task.commitMetadata(partitionTimeMs);
+    CommitMetadata commitMetadata(long offset) {
+        CommitMetadata metadata = task.commitMetadata(partitionTimeMs);
+        metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
+        return packed == null ? metadata : packed.addPosition(metadata, offset);
+    }
+
+    /** Sets the offset of the first record. */
+    void startAt(long offset) {
+        position = offset;
+        lags.advance(partition, offset, InputLags.UNKNOWN_TIME);
+    }
+
+    long position() {
+        return position;
+    }
+
+    long endMark() {
+        return endMark;
+    }
+
+    void setEndMark(int operator) {
+        endMark = operator;
+        isEndOfEarlierRun = false;
+    }
+
+    /** Declares the partition as one of a repartition topic. Must be called before {@link #resume}. */
+    void setExchange(Exchange exchange, Consumer<RowBlock> watermarks) {
+        packed = exchange == Exchange.PACKED ? new PackedInput(input, watermarks) : null;
+        refusesBlocks = packed == null;
     }
 
     /** Lets a worker thread run the task. Must be called before the first record. */
@@ -115,6 +158,13 @@ final class InputQueue {
         if (isEmpty() && copy.records().count() > 0) {
             lags.advance(partition, copy.offset(0), copy.records().timestampMs(0));
         }
+        if (packed != null) {
+            packed.add(copy);
+            return;
+        }
+        if (refusesBlocks) {
+            PackedInput.expectNoBlocks(copy);
+        }
         sizeBytes += sizeBytes(copy);
         if (worker == null) {
             parts.add(new WholeBatch(copy, input));
@@ -124,16 +174,16 @@ final class InputQueue {
     }
 
     /** An empty batch counts too, so that the size tells whether the queue is empty. */
-    private static long sizeBytes(SourceBatch batch) {
+    static long sizeBytes(SourceBatch batch) {
         return 1 + batch.records().sizeBytes();
     }
 
     long sizeBytes() {
-        return sizeBytes;
+        return packed == null ? sizeBytes : sizeBytes + packed.sizeBytes();
     }
 
     boolean isEmpty() {
-        return sizeBytes == 0;
+        return sizeBytes() == 0;
     }
 
     /** Returns true if a record can be processed, and reads it. False if the queue is empty or waits for its worker. */
@@ -162,6 +212,10 @@ final class InputQueue {
             if (computed != null) {
                 parts.add(computed);
             }
+        }
+        if (packed != null && parts.isEmpty() && packed.unpackNext()) {
+            parts.add(packed);
+            sizeBytes += sizeBytes(packed.batch());
         }
         return parts.peek();
     }
@@ -204,6 +258,8 @@ final class InputQueue {
         }
         InputProgress taken = progress;
         progress = new InputProgress();
+        position = taken.nextOffset();
+        endMark = isEndOfEarlierRun && taken.count() > 0 ? 0 : endMark;
         lags.advance(partition, taken.nextOffset(), nextLogTimestampMs(taken));
         return taken;
     }

@@ -25,9 +25,19 @@ public interface LogClient {
     /** The key of the number of replicas among the settings of a topic. */
     String REPLICATION_FACTOR = "replication.factor";
 
-    /** Returns the {@code exchange} that is used if the settings do not contain one. */
+    /** Returns the {@code exchange} of a new application whose settings do not contain one. */
     default Exchange defaultExchange() {
         return Exchange.LOCAL;
+    }
+
+    /** Returns true if the application has changed how the producer chooses the partition of a key. */
+    default boolean hasOwnPartitioner() {
+        return false;
+    }
+
+    /** Returns true if instances of an application are known to run, with any exchange. */
+    default boolean hasInstances(String applicationId) {
+        return false;
     }
 
     /**

@@ -71,6 +71,10 @@ final class OffsetMetadata {
             resumed.add(partition);
             stamps.remember(partition.topic());
         });
+        if (!isReset) {
+            downstreamTimes.resumeFromTopics(
+                    committed, partitions -> logClient.committedMetadata(applicationId, partitions));
+        }
         return isReset;
     }
 
@@ -86,7 +90,7 @@ final class OffsetMetadata {
         offsets.forEach((partition, offset) -> {
             InputQueue queue = resumed.contains(partition) ? queues.get(partition) : null;
             if (queue != null) {
-                CommitMetadata times = downstreamTimes.addTimes(partition, queue.commitMetadata());
+                CommitMetadata times = downstreamTimes.addTimes(partition, queue.commitMetadata(offset));
                 metadata.put(partition, encode(partition, offset, times));
             }
         });

@@ -44,6 +44,11 @@ public interface RecordSource extends AutoCloseable {
         return isReadToEnd(partition);
     }
 
+    /** Returns true if records are known to be on their way, although the last poll has returned none. */
+    default boolean hasBacklog() {
+        return false;
+    }
+
     /** Pauses these partitions and resumes all others. Records that have already been fetched may still be returned. */
     void pause(Set<TopicPartition> partitions);
 

@@ -18,7 +18,7 @@ final class RepartitionPurge {
     RepartitionPurge(ProcessorTopology topology, EngineConfig config, LogClient logClient) {
         this.logClient = logClient;
         this.intervalMs = config.purgeIntervalMs();
-        if (config.exchange() == Exchange.TOPIC) {
+        if (config.exchange().hasTopics()) {
             topology.repartitions()
                     .forEach(each -> topics.add(Exchange.physical(config.applicationId(), each.topic())));
         }

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -63,8 +62,8 @@ public final class StateDirectory implements AutoCloseable {
                 throw new StartFailure(
                         StartFailure.Kind.LOCKED_STATE_DIRECTORY,
                         "Another instance of application " + applicationId + " uses " + directory
-                                + "; stop it, or give this one a state.dir of its own (exchange=topic) or another"
-                                + " application.id (exchange=local, where there may be only one)");
+                                + "; stop it, or give this one a state.dir of its own, or another"
+                                + " application.id if it has exchange=local");
             }
             return new StateDirectory(directory, channel, lock);
         } catch (IOException e) {
@@ -116,39 +115,9 @@ public final class StateDirectory implements AutoCloseable {
             String before = Files.exists(file) ? Files.readString(file) : "";
             if (!before.equals(logId)) {
                 clean();
-                Files.deleteIfExists(directory.resolve("exchange"));
+
                 Files.writeString(file, logId);
             }
-        } catch (IOException e) {
-            throw unusable(directory, e);
-        }
-    }
-
-    /**
-     * Compares the exchange of the application with the stored one.
-     *
-     * @throws StartFailure if the application has used another exchange before
-     */
-    public void checkExchange(Exchange exchange) {
-        Path file = directory.resolve("exchange");
-        String wanted = exchange.name().toLowerCase(Locale.ROOT);
-        try {
-            String before = Files.exists(file) ? Files.readString(file).trim() : wanted;
-            if (!before.equals(wanted)) {
-                throw new StartFailure("The stores in " + directory + " were made with exchange=" + before
-                        + ", but the setting is exchange=" + wanted
-                        + ". The exchange of an application cannot be changed:"
-                        + " set exchange=" + before + ", or reset the application with `splashdam reset`");
-            }
-        } catch (IOException e) {
-            throw unusable(directory, e);
-        }
-    }
-
-    /** Stores the exchange of the application for {@link #checkExchange}. */
-    public void storeExchange(Exchange exchange) {
-        try {
-            Files.writeString(directory.resolve("exchange"), exchange.name().toLowerCase(Locale.ROOT));
         } catch (IOException e) {
             throw unusable(directory, e);
         }

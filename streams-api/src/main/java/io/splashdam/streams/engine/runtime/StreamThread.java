@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -91,7 +92,7 @@ public final class StreamThread {
     }
 
     /** A request for {@link Engine#endInput}. It is repeated if its commit fails. */
-    private record EndInputRequest(int subTopology, String node, CompletableFuture<Boolean> done) {}
+    private record EndInputRequest(Predicate<Engine> step, CompletableFuture<Boolean> done) {}
 
     /**
      * Creates the thread and its engine without starting the thread.
@@ -241,7 +242,7 @@ public final class StreamThread {
             logDrops(false);
             writeStoresIfRequested();
             endInputIfRequested();
-            engine.finishCommitIfComplete();
+
             engine.forwardAsyncResults();
             if (tasks.isStandby()) {
                 standBy();
@@ -303,7 +304,7 @@ public final class StreamThread {
     private void endInputIfRequested() {
         EndInputRequest request = endInputRequest;
         if (request != null && isRunningAllTasks && tasks.canCommit()) {
-            boolean hasChanged = engine.endInput(request.subTopology(), request.node());
+            boolean hasChanged = request.step().test(engine);
             endInputRequest = null;
             request.done().complete(hasChanged);
         }
@@ -366,9 +367,9 @@ public final class StreamThread {
     }
 
     /** Requests {@link Engine#endInput}. Only one request may be pending. May be called by any thread. */
-    public CompletableFuture<Boolean> endInput(int subTopology, String node) {
+    public CompletableFuture<Boolean> endInput(Predicate<Engine> step) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
-        endInputRequest = new EndInputRequest(subTopology, node, done);
+        endInputRequest = new EndInputRequest(step, done);
         wakeup();
         if (hasEnded) {
             rejectEndInput();

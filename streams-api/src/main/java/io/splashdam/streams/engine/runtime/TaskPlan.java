@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.exchange.WatermarkRoutes;
 import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -45,7 +46,7 @@ public record TaskPlan(
         return of(topology, partitionCount, Exchange.LOCAL);
     }
 
-    /** Creates the plan for an exchange. With {@link Exchange#TOPIC}, every sub-topology is a group of its own. */
+    /** Creates the plan for an exchange. With repartition topics, every sub-topology is a group of its own. */
     public static TaskPlan of(ProcessorTopology topology, ToIntFunction<String> partitionCount, Exchange exchange) {
         List<SubTopology> ordered = ordered(topology);
         Map<Integer, Integer> partitions = new HashMap<>();
@@ -110,6 +111,11 @@ public record TaskPlan(
                 .map(part -> partitions.getOrDefault(part.id(), otherwise))
                 .findFirst()
                 .orElse(otherwise);
+    }
+
+    /** Returns the ways of the watermarks with {@link Exchange#PACKED}. */
+    public static WatermarkRoutes watermarkRoutes(ProcessorTopology topology) {
+        return new WatermarkRoutes(topology, ordered(topology));
     }
 
     /** Returns the total number of tasks. */

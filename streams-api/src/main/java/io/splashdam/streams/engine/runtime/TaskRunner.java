@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
  * <p>Owned by the stream thread.
  */
 final class TaskRunner {
+    /** How long rows and watermarks wait for a commit before they are sent without it. */
+    private static final long LINGER_MS = 200;
+
     private final ProcessorTopology topology;
     private final EngineConfig config;
     private final TaskWiring wiring;
@@ -32,6 +35,7 @@ final class TaskRunner {
     private Predicate<TopicPartition> isAtEnd = partition -> true;
     private boolean hasUncommitted;
     private long nowMs;
+    private long sentMs;
 
     private volatile Map<TaskId, Long> idlingSinceMs = Map.of();
 
@@ -49,7 +53,12 @@ final class TaskRunner {
     /** Sets the order in which tasks receive the time and watermarks: upstream tasks first. */
     void setTaskOrder(List<Task> ordered) {
         upstreamFirst = ordered;
-        watermarks = new WatermarkFlow(topology, ordered, localPartitions::drain, this::isAtEnd);
+        List<Task> inMemory = ordered.stream()
+                .filter(task -> !wiring.topicWatermarks().combinesInputs(task))
+                .toList();
+        // A new task applies its stored watermarks before its first record.
+        sentMs = 0;
+        watermarks = new WatermarkFlow(topology, inMemory, localPartitions::drain, this::isAtEnd);
         deferred.tasks(ordered);
         flow.arrange(wiring.connected(ordered), () -> watermarks.advance(nowMs));
     }
@@ -116,10 +125,21 @@ final class TaskRunner {
                 }
             }
             hasUncommitted |= watermarks.advance(nowMs) || hasPunctuated;
+            if (Math.abs(nowMs - sentMs) >= LINGER_MS) {
+                hasUncommitted |= wiring.topicWatermarks().advance(nowMs, this::isAtEnd);
+                sendBlocks();
+            }
             return hasPunctuated;
         } catch (OperatorFailure e) {
             throw ProcessingFailure.of(e, topology, ProcessingFailure.IN_PUNCTUATION);
         }
+    }
+
+    /** Sends the rows and watermarks that have been collected for repartition topics. */
+    void sendBlocks() {
+        wiring.outputs().flush();
+        hasUncommitted |= wiring.topicWatermarks().send();
+        sentMs = nowMs;
     }
 
     private void updateIdling() {
@@ -137,11 +157,11 @@ final class TaskRunner {
     }
 
     /** See {@link Engine#endInput}. */
-    boolean endInput(int subTopology, String node) {
+    boolean endInput(Predicate<TaskId> isEnding, String node) {
         boolean hasChanged = false;
         try {
             for (Task task : upstreamFirst) {
-                if (task.id().subtopology() == subTopology && task.endInput(node)) {
+                if (isEnding.test(task.id()) && task.endInput(node)) {
                     localPartitions.drain();
                     hasChanged = true;
                 }
@@ -151,6 +171,22 @@ final class TaskRunner {
         }
         hasUncommitted |= hasChanged;
         return hasChanged;
+    }
+
+    /** Notifies an operator in those of the tasks that have not done so, and sets their {@link EndMarks}. */
+    void endInput(Set<TaskId> tasks, String node, int number) {
+        Set<TaskId> ending = wiring.queues().values().stream()
+                .filter(queue -> queue.endMark() < number)
+                .map(queue -> queue.task().id())
+                .filter(tasks::contains)
+                .collect(Collectors.toSet());
+        hasUncommitted |= endInput(ending::contains, node) || !ending.isEmpty();
+        for (InputQueue queue : wiring.queues().values()) {
+            if (ending.contains(queue.task().id())) {
+                queue.setEndMark(number);
+                flow.nextOffsets().put(queue.partition(), queue.position());
+            }
+        }
     }
 
     /** Returns the exception for an operator that has failed while a commit began. */
@@ -172,12 +208,14 @@ final class TaskRunner {
     }
 
     /**
-     * Like {@link #drain}, but also advances the watermarks that were held back by pending asynchronous calls, until
+     * Like {@link #drain}, but also advances the watermarks that were held back by pending asynchronous calls or
+     * have come through topics, until
      * nothing is left to process.
      */
     void drainWithWatermarks() {
         drain();
-        while (deferred.isUsed() && watermarks.advance(nowMs)) {
+        while (wiring.topicWatermarks().advance(nowMs, this::isAtEnd)
+                || (deferred.isUsed() && watermarks.advance(nowMs))) {
             drain();
         }
     }

@@ -2,10 +2,13 @@ package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateStores;
+import io.splashdam.streams.engine.exchange.PackedOutputs;
+import io.splashdam.streams.engine.exchange.TopicWatermarks;
+import io.splashdam.streams.engine.exchange.WatermarkRoutes;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.task.LocalPartition;
 import io.splashdam.streams.engine.task.LocalPartitions;
-import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskBuilder;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -16,11 +19,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +34,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by the stream thread.
  */
-final class TaskWiring {
+final class TaskWiring implements TopicWatermarks.Inputs {
     private final ProcessorTopology topology;
     private final TaskPlan taskPlan;
     private final EngineConfig config;
     private final LogClient logClient;
-    private final Outputs outputs;
+    private final PackedOutputs outputs;
+    private final TopicWatermarks topicWatermarks;
+    private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final StoreOpener stores;
     private final RunnerMetrics metrics;
     private final InputLags lags;
@@ -57,7 +65,18 @@ final class TaskWiring {
         this.taskPlan = taskPlan;
         this.config = config;
         this.logClient = logClient;
-        this.outputs = outputs;
+        boolean isPacked = config.exchange() == Exchange.PACKED;
+        Map<String, Boolean> hasValues = new HashMap<>();
+        if (isPacked) {
+            topology.repartitions()
+                    .forEach(each ->
+                            hasValues.put(logTopic(each.topic()), !RequiredSerdes.isValueless(topology, each.topic())));
+        }
+        this.outputs = new PackedOutputs(outputs, hasValues);
+        this.topicWatermarks = new TopicWatermarks(
+                isPacked ? TaskPlan.watermarkRoutes(topology) : new WatermarkRoutes(topology, List.of()),
+                this.outputs,
+                this);
         this.stores = stores;
         this.metrics = new RunnerMetrics(config.metrics());
         this.lags = config.metrics().meter().lags();
@@ -96,6 +115,7 @@ final class TaskWiring {
                 config.metrics(),
                 config.isCaching(),
                 stores.isTemporary(),
+                config.exchange().omitsValues(),
                 config.exchange() == Exchange.LOCAL ? localPartitions : null,
                 this::logTopic,
                 store -> topology.changelogTopic(config.applicationId(), store),
@@ -106,21 +126,49 @@ final class TaskWiring {
         Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
         tasks.put(task.id(), task);
         metrics.add(task, part, this::logTopic);
-        part.sources().forEach(source -> source.topics().forEach(topic -> connect(task, topic)));
+        topicWatermarks.add(task, part);
+        part.sources().forEach(source -> source.topics().forEach(topic -> connect(task, part, topic)));
     }
 
     /** Connects a task to its partition of a topic. A topic may have fewer partitions than another one of the task. */
-    private void connect(Task task, String topic) {
+    private void connect(Task task, SubTopology part, String topic) {
         int partition = task.id().partition();
         List<LocalPartition> local = localPartitions.of(topic);
         if (local != null && partition < local.size()) {
             local.get(partition).setReader(task.source(topic));
-            downstreamTimes.add(task, topic);
-        } else if (local == null && partition < logClient.partitionCount(logTopic(topic))) {
+            downstreamTimes.add(task, part, topic, Exchange.physical(config.applicationId(), topic));
+        } else if (local == null && partition < partitionCount(logTopic(topic))) {
             TopicPartition read = new TopicPartition(logTopic(topic), partition);
-            queues.put(read, new InputQueue(read, task, task.source(topic), spareBatches, lags));
+            InputQueue queue = new InputQueue(read, task, task.source(topic), spareBatches, lags);
+            queues.put(read, queue);
             task.startReading(topic);
+            if (topology.isRepartition(topic)) {
+                queue.setExchange(config.exchange(), topicWatermarks.startReading(task, topic));
+            }
         }
+    }
+
+    /** New partitions lead to a new plan, and so to a new engine. */
+    @Override
+    public int partitionCount(String logTopic) {
+        return partitionCounts.computeIfAbsent(logTopic, logClient::partitionCount);
+    }
+
+    @Override
+    public int taskCount(SubTopology part) {
+        return taskPlan.partitions().getOrDefault(part.id(), 0);
+    }
+
+    @Override
+    public long position(TopicPartition partition) {
+        return Objects.requireNonNull(queues.get(partition)).position();
+    }
+
+    @Override
+    public Map<TopicPartition, Long> ends(String topic) {
+        return logClient.logEndOffsets(IntStream.range(0, partitionCount(topic))
+                .mapToObj(number -> new TopicPartition(topic, number))
+                .collect(Collectors.toSet()));
     }
 
     /** Records the committed offset from which a partition is read. Partitions that no task reads are ignored. */
@@ -133,7 +181,8 @@ final class TaskWiring {
 
     /** Records the offsets from which partitions are read. */
     void onReading(Map<TopicPartition, Long> offsets) {
-        offsets.forEach((partition, offset) -> lags.advance(partition, offset, InputLags.UNKNOWN_TIME));
+        offsets.forEach((partition, offset) ->
+                Objects.requireNonNull(queues.get(partition)).startAt(offset));
     }
 
     /** See {@link Engine#addInput}. */
@@ -144,14 +193,15 @@ final class TaskWiring {
         queues.put(added, new InputQueue(added, task, task.source(topic), spareBatches, lags));
     }
 
-    /** Returns the name that a topic of the topology has in the log. */
-    String logTopic(String topic) {
+    @Override
+    public String logTopic(String topic) {
         return config.exchange().topic(topology, config.applicationId(), topic);
     }
 
     /** Removes a task without closing it. Returns the partitions that it has read. */
     List<TopicPartition> remove(Task task) {
         tasks.remove(task.id());
+        topicWatermarks.remove(task);
         metrics.remove(task);
         List<TopicPartition> read = queues.entrySet().stream()
                 .filter(queue -> queue.getValue().task() == task)
@@ -202,6 +252,14 @@ final class TaskWiring {
     /** Returns the partitions that the tasks read. */
     Set<TopicPartition> inputs() {
         return queues.keySet();
+    }
+
+    PackedOutputs outputs() {
+        return outputs;
+    }
+
+    TopicWatermarks topicWatermarks() {
+        return topicWatermarks;
     }
 
     DownstreamTimes downstreamTimes() {

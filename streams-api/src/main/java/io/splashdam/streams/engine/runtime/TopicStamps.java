@@ -4,7 +4,6 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,9 +43,7 @@ public final class TopicStamps {
         if (stamp == null || stamp.topicId() == 0) {
             return metadata;
         }
-        Map<String, Long> entries = new TreeMap<>(metadata.emittedMs());
-        entries.put(stamp.name(partition, offset), stamp.topicId());
-        return new CommitMetadata(metadata.partitionTimeMs(), entries);
+        return metadata.with(stamp.name(partition, offset), stamp.topicId());
     }
 
     /** Returns the metadata for offsets that have nothing but a stamp. */

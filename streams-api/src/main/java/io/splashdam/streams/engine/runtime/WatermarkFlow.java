@@ -7,8 +7,10 @@ import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
@@ -25,6 +27,7 @@ import java.util.function.BiPredicate;
 final class WatermarkFlow {
     private final List<Task> upstreamFirst = new ArrayList<>();
     private final Map<TaskId, List<Task>> downstream = new HashMap<>();
+    private final Set<Task> unsent = new HashSet<>();
     private final Runnable drainLocalPartitions;
     private final BiPredicate<Task, String> isReadToEnd;
 
@@ -81,12 +84,15 @@ final class WatermarkFlow {
                 // The watermark must not overtake records that are held during an asynchronous call.
                 continue;
             }
-            if (!task.watermarks().combine(nowMs, topic -> isReadToEnd.test(task, topic))) {
-                continue;
+            if (task.watermarks().combine(nowMs, topic -> isReadToEnd.test(task, topic))) {
+                unsent.add(task);
             }
             if (task.advanceWatermark()) {
                 hasForwarded = true;
                 drainLocalPartitions.run();
+            }
+            if (!task.hasPassedWatermark() || !unsent.remove(task)) {
+                continue;
             }
             for (Task next : downstream.getOrDefault(task.id(), List.of())) {
                 next.watermarks()

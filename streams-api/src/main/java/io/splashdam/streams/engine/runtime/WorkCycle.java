@@ -39,6 +39,7 @@ final class WorkCycle {
         metrics.begin();
         punctuate();
         boolean hasRead = poll();
+        engine.finishCommitIfComplete();
         // The poll may have waited for a record that was written after the pause.
         isPaused |= isPausing.getAsBoolean();
         process();
@@ -106,7 +107,7 @@ final class WorkCycle {
                 engine.hasUncommitted(),
                 engine.isCommitting(),
                 engine.hasPendingAsyncCalls(),
-                engine.hasQueued(),
+                engine.hasQueued() || source.hasBacklog(),
                 isPaused && engine.hasUncommitted() ? Pressure.COMMIT : engine.pressure());
     }
 }

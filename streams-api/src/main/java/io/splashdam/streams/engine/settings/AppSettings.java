@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -103,10 +104,10 @@ public final class AppSettings {
     /** Kafka Streams does not have the setting {@code exchange}, so that its applications may use the name. */
     private static Map<String, Object> withoutForeignExchange(Map<String, Object> given) {
         Object value = given.get("exchange");
-        if (!Profile.isKafkaStreams() || value == null || value.toString().matches("(?i) *(local|topic) *")) {
+        if (!Profile.isKafkaStreams() || value == null || value.toString().matches("(?i) *(local|packed|topic) *")) {
             return given;
         }
-        log.warn("exchange={} is neither local nor topic, and is left to the application", value);
+        log.warn("exchange={} is not local, packed or topic, and is left to the application", value);
         Map<String, Object> others = new HashMap<>(given);
         others.remove("exchange");
         return others;
@@ -214,10 +215,14 @@ public final class AppSettings {
         return ofHost != null ? ofHost : Path.of(text("state.dir"));
     }
 
+    /** Returns the setting {@code exchange}, if it is given. */
+    public Optional<Exchange> exchange() {
+        return Optional.ofNullable((String) values.get("exchange")).map(Exchange::of);
+    }
+
+    /** Returns the exchange as far as it is known without reading the log. */
     public Exchange exchange(LogClient logClient) {
-        return values.get("exchange") instanceof String chosen
-                ? Exchange.valueOf(chosen.toUpperCase(Locale.ROOT))
-                : logClient.defaultExchange();
+        return exchange().orElseGet(logClient::defaultExchange);
     }
 
     /** Returns {@code commit.idle.interval.ms}, or else a given {@code commit.interval.ms}, or else what suits the log. */

@@ -13,17 +13,18 @@ final class OwnSettings extends SettingTable {
         in(Scope.APPLICATION);
         define("commit.idle.interval.ms", Type.LONG, -1L, atLeast(-1))
                 .means("The time between commits when all input has been read. With -1 it is a given"
-                        + " `commit.interval.ms`, or else 0 if the application is embedded and runs exactly once.");
+                        + " `commit.interval.ms`. Otherwise an application that runs exactly once has 0 on a single embedded node and 10"
+                        + " elsewhere, except with the jar that replaces Kafka Streams.");
         define("commit.max.bytes", Type.LONG, 4L << 20, atLeast(1))
                 .means("A commit begins early when its outputs have this size.");
         define("create.missing.topics", Type.BOOLEAN, false)
                 .means("Creates the topics that the topology names, with the brokers' `num.partitions`. Those from"
                         + " which stores are restored are compacted.");
-        define("exchange", Type.STRING, null, ValidString.in(null, "local", "topic"))
+        define("exchange", Type.STRING, null, ValidString.in(null, "local", "packed", "topic"))
                 .means(
-                        "How records are repartitioned. `local` (the default if embedded) does it in memory, and"
-                                + " allows one active instance. `topic` (the default on a cluster) uses repartition topics, and"
-                                + " lets any number of instances share the tasks. A change is refused if repartition topics or local stores of the other value exist, or if windows would lose the order of their records.");
+                        "How records are [repartitioned](scaling.md#exchanges): `local` in memory, with one active instance; `packed` in blocks of rows; `topic` as in"
+                                + " Kafka Streams. An existing application keeps its value. A new one gets `local` on a single embedded node and `packed` elsewhere, or `topic`"
+                                + " from the jar that replaces Kafka Streams.");
         define("state.changes", Type.STRING, Profile.isKafkaStreams() ? "warn" : "fail", ValidString.in("fail", "warn"))
                 .means(
                         "What happens if a [changed topology](changing-a-topology.md) would lose or mix state: `fail`"

@@ -8,7 +8,7 @@ enum Scope {
     APPLICATION,
     /** Kafka's clients, which an application in the process of a single broker does not have. */
     CLIENTS,
-    /** The group in which instances share the tasks, with {@code exchange=topic}. */
+    /** The group in which instances share the tasks, unless they have {@code exchange=local}. */
     GROUP,
     /** The assignment of tasks by an instance, with {@code group.protocol=classic}. */
     ASSIGNMENT,

@@ -90,7 +90,8 @@ final class UnusedSettings {
             return switch (reach) {
                 case TOPOLOGY -> "no effect in the test driver";
                 case APPLICATION -> "no effect in the process of a single broker, where there are no clients or groups";
-                case CLIENTS -> "no effect with exchange=local; instances share their tasks only with exchange=topic";
+                case CLIENTS ->
+                    "no effect with exchange=local; instances share their tasks only with exchange=packed or topic";
                 default -> "no effect with group.protocol=streams; change the group's settings on the brokers instead";
             };
         }

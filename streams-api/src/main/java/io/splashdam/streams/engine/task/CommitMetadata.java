@@ -20,11 +20,14 @@ import java.util.TreeMap;
  *
  * @param partitionTimeMs the largest timestamp of the partition's processed records, or {@link TaskProgress#NONE}
  * @param emittedMs for each store of an aggregation that emits final results, the time up to which it has done so.
- *     Our own entries begin with {@code @} or {@code ~}, and Kafka Streams ignores them
+ *     Our own entries begin with {@code #}, {@code @} or {@code ~}, and Kafka Streams ignores them
  */
 public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) {
     /** Metadata without times. */
     public static final CommitMetadata NONE = new CommitMetadata(TaskProgress.NONE, Map.of());
+
+    /** Marks the entries that describe the position in one input, and are not times of its task. */
+    public static final String OF_INPUT = "#";
 
     private static final byte VERSION = 2;
 
@@ -47,6 +50,20 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) 
         } catch (IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException e) {
             return NONE;
         }
+    }
+
+    /** Returns a copy with a further entry. */
+    public CommitMetadata with(String name, long value) {
+        Map<String, Long> entries = new TreeMap<>(emittedMs);
+        entries.put(name, value);
+        return new CommitMetadata(partitionTimeMs, entries);
+    }
+
+    /** Returns a copy without the entries that begin with {@link #OF_INPUT}. */
+    public CommitMetadata ofTask() {
+        Map<String, Long> entries = new TreeMap<>(emittedMs);
+        entries.keySet().removeIf(name -> name.startsWith(OF_INPUT));
+        return new CommitMetadata(partitionTimeMs, entries);
     }
 
     public String encode() {

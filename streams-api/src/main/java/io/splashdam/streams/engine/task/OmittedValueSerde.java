@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.task;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codec;
 
-/** The serde of values that a {@link LocalExchange} did not copy. Such a value is present but cannot be read. */
+/** The serde of values that an exchange did not copy. Such a value is present but cannot be read. */
 enum OmittedValueSerde implements Codec<Object> {
     INSTANCE;
 

@@ -10,7 +10,7 @@ import io.splashdam.streams.engine.serde.Codec;
  */
 record RecordFormat(Codec<?> key, Codec<?> value, boolean hasChanges) {
 
-    /** Returns false if an exchange in memory keeps only whether there is a value, because no operator reads it. */
+    /** Returns false if an exchange keeps only whether there is a value, because no operator reads it. */
     boolean hasValues() {
         return value != OmittedValueSerde.INSTANCE;
     }

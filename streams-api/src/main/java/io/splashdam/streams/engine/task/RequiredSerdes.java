@@ -18,15 +18,15 @@ public final class RequiredSerdes {
     /**
      * Checks that every source, sink and store has serdes.
      *
-     * @param isLocal true if records are repartitioned in memory, so that values that are never read need no serde
+     * @param omitsValues true if repartitioned values that are never read need no serde
      */
-    public static void check(ProcessorTopology topology, DefaultSerdes serdes, boolean isLocal) {
+    public static void check(ProcessorTopology topology, DefaultSerdes serdes, boolean omitsValues) {
         List<SubTopology> all = new ArrayList<>(topology.subTopologies());
         all.addAll(topology.globals());
         for (SubTopology part : all) {
             for (SourceNode source : part.sources()) {
                 serdes.key(user(topology, source.name()), source.keySerde());
-                if (!isLocal || !source.topics().stream().allMatch(topic -> isValueless(topology, topic))) {
+                if (!omitsValues || !source.topics().stream().allMatch(topic -> isValueless(topology, topic))) {
                     serdes.value(user(topology, source.name()), source.valueSerde());
                 }
             }
@@ -40,21 +40,20 @@ public final class RequiredSerdes {
             }
             for (SinkNode sink : part.sinks()) {
                 serdes.key(user(topology, sink.name()), sink.keySerde());
-                if (!isLocal || !isValueless(topology, sink.topic())) {
+                if (!omitsValues || !isValueless(topology, sink.topic())) {
                     serdes.value(user(topology, sink.name()), sink.valueSerde());
                 }
             }
         }
     }
 
-    /** Names a node that needs a serde. */
     /** Returns how the message about a missing serde names a node. */
     static String user(ProcessorTopology topology, String node) {
         return "operator " + topology.nodeLabel(node);
     }
 
     /** Returns true if no operator behind a repartition topic reads values. */
-    static boolean isValueless(ProcessorTopology topology, String topic) {
+    public static boolean isValueless(ProcessorTopology topology, String topic) {
         if (!topology.isRepartition(topic)) {
             return false;
         }

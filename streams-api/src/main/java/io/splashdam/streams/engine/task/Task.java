@@ -111,7 +111,7 @@ public final class Task implements AutoCloseable {
     /** Continues from the metadata of the committed offset of an input. Called before the first record. */
     public void resume(TaskInput input, CommitMetadata committed) {
         input.resume(committed.partitionTimeMs());
-        taskProgress.resume(committed.partitionTimeMs(), committed.emittedMs());
+        taskProgress.resume(committed.partitionTimeMs(), committed.ofTask().emittedMs());
     }
 
     /** Continues from the stream time of an earlier run. Called before the first record. */
@@ -193,7 +193,8 @@ public final class Task implements AutoCloseable {
     }
 
     /**
-     * Passes the task's watermark to all operators, upstream operators first.
+     * Passes the task's watermark to all operators, upstream operators first. It stops at asynchronous calls for the
+     * windows that it has closed, and must be called again when they have completed.
      *
      * @return true if an operator has forwarded records
      * @throws OperatorFailure if the user's code throws an exception
@@ -203,13 +204,21 @@ public final class Task implements AutoCloseable {
         if (watermarkMs <= forwardedWatermarkMs) {
             return false;
         }
-        forwardedWatermarkMs = watermarkMs;
         boolean hasForwarded = false;
         for (Map.Entry<String, Operator> each : operators.entrySet()) {
+            if (each.getValue() instanceof DeferringOperator holding && !holding.isIdle()) {
+                return true;
+            }
             hasForwarded |= call(each.getKey(), operator -> operator.onWatermark(watermarkMs));
         }
+        forwardedWatermarkMs = watermarkMs;
         taskProgress.onWatermark(watermarkMs);
         return hasForwarded | punctuations.runByStreamTime(watermarkMs);
+    }
+
+    /** Returns true if all records that precede the watermark have left the task. */
+    public boolean hasPassedWatermark() {
+        return forwardedWatermarkMs >= watermarks().watermarkMs() && isIdle();
     }
 
     /**

@@ -69,6 +69,7 @@ public final class TaskBuilder {
      * Holds the environment of a task.
      *
      * @param handlers decide what happens to records that cannot be read, processed or written
+     * @param omitsValues true if repartitioned values that no operator reads are left out
      * @param localPartitions the in-memory partitions of the thread; null if repartition topics are topics of
      *     the log
      * @param logTopic returns the name of a topic in the log for its name in the topology
@@ -86,6 +87,7 @@ public final class TaskBuilder {
             AppMetrics metrics,
             boolean isCaching,
             boolean commitsEachRecord,
+            boolean omitsValues,
             @Nullable LocalPartitions localPartitions,
             UnaryOperator<String> logTopic,
             Function<String, String> changelogTopic,
@@ -247,7 +249,7 @@ public final class TaskBuilder {
         DefaultSerdes serdes = environment.serdes();
         return new RecordFormat(
                 Codecs.forTopic(serdes.key(RequiredSerdes.user(topology, node), keySerde), topicInLog(topic)),
-                environment.localPartitions() != null && RequiredSerdes.isValueless(topology, topic)
+                environment.omitsValues() && RequiredSerdes.isValueless(topology, topic)
                         ? OmittedValueSerde.INSTANCE
                         : Codecs.forTopic(
                                 serdes.value(RequiredSerdes.user(topology, node), valueSerde), topicInLog(topic)),

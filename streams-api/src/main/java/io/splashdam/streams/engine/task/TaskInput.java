@@ -103,6 +103,17 @@ public final class TaskInput {
         return read(batch, index, partition, partition, offset);
     }
 
+    /** Reads a row of the block at an offset, like {@link #read}. */
+    public long readRow(RecordBatch block, int index, TopicPartition partition, long offset) {
+        origin.setRow(index);
+        return read(block, index, partition, offset);
+    }
+
+    /** Returns false if no operator reads the values. */
+    public boolean readsValues() {
+        return format.hasValues();
+    }
+
     /** Reads a record that may have come through an exchange; see {@link Origin} for the parameters. */
     long read(RecordBatch batch, int index, TopicPartition partition, @Nullable TopicPartition read, long readOffset) {
         if (index % READ_AHEAD_RECORDS == 0 && index + 1 < batch.count()) {

@@ -102,10 +102,10 @@ public final class CombinedWatermark {
         return input(name).latestMs;
     }
 
-    /** Updates the watermark and the idleness of a task before this one. */
+    /** Updates the watermark and the idleness of a task before this one, or of all writers of a topic. */
     public void onTaskWatermark(String name, long watermarkMs, boolean isIdleNow) {
         Input input = input(name);
-        input.latestMs = Math.max(input.latestMs, watermarkMs);
+        input.latestMs = watermarkMs;
         input.isIdle = isIdleNow;
     }
 
@@ -117,30 +117,47 @@ public final class CombinedWatermark {
      *     slow, not idle.
      */
     public boolean combine(long nowMs, Predicate<String> isReadToEnd) {
+        findIdle(nowMs, isReadToEnd);
+        long nextMs = nextMs(nowMs);
+        boolean isIdleNow = idleCount() == inputs.size();
+        boolean isChanged = nextMs != combinedMs || isIdle != isIdleNow;
+        combinedMs = nextMs;
+        isIdle = isIdleNow;
+        return isChanged;
+    }
+
+    /** Marks the partitions that have become idle; see {@link #combine}. */
+    public void findIdle(long nowMs, Predicate<String> isReadToEnd) {
+        inputs.forEach((name, input) -> {
+            if (input.source != null && !input.isIdle && nowMs - input.lastReadMs >= input.source.idleAfterMs()) {
+                input.isIdle = isReadToEnd.test(name);
+            }
+        });
+    }
+
+    /** Returns the watermark that the inputs allow, without advancing to it. */
+    public long nextMs(long nowMs) {
         long leastMs = Long.MAX_VALUE;
         long greatestMs = NONE;
-        boolean isAnyActive = false;
-        for (Map.Entry<String, Input> each : inputs.entrySet()) {
-            Input input = each.getValue();
-            Watermarks source = input.source;
-            if (source != null
-                    && !input.isIdle
-                    && nowMs - input.lastReadMs >= source.idleAfterMs()
-                    && isReadToEnd.test(each.getKey())) {
-                input.isIdle = true;
-            }
+        for (Input input : inputs.values()) {
             long watermarkMs = input.watermarkMs(nowMs);
             greatestMs = Math.max(greatestMs, watermarkMs);
-            if (!input.isIdle) {
-                isAnyActive = true;
-                leastMs = Math.min(leastMs, watermarkMs);
-            }
+            leastMs = input.isIdle ? leastMs : Math.min(leastMs, watermarkMs);
         }
-        long nextMs = Math.max(combinedMs, isAnyActive ? leastMs : greatestMs);
-        boolean isChanged = nextMs != combinedMs || isIdle == isAnyActive;
-        combinedMs = nextMs;
-        isIdle = !isAnyActive;
-        return isChanged;
+        return Math.max(combinedMs, Math.min(leastMs, greatestMs));
+    }
+
+    /** Returns true if any input is idle. */
+    public boolean hasIdle() {
+        return idleCount() > 0;
+    }
+
+    private int idleCount() {
+        int idle = 0;
+        for (Input input : inputs.values()) {
+            idle += input.isIdle ? 1 : 0;
+        }
+        return idle;
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -59,6 +60,11 @@ public class ProcessorTopology {
     /** Returns a copy in which {@code change} has replaced the specifications of the stores. */
     public final ProcessorTopology withStores(UnaryOperator<StoreSpec> change) {
         return new ProcessorTopology(graph().withStores(change));
+    }
+
+    /** Returns a copy whose sub-topologies have further stores, which no node uses and {@link #storeNames} leaves out. */
+    public final ProcessorTopology withEngineStores(Function<SubTopology, List<StoreSpec>> added) {
+        return new ProcessorTopology(graph().withEngineStores(added));
     }
 
     /** Returns a copy in which {@code rename} has replaced the names of the repartition topics. */

@@ -4,14 +4,18 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 
 /**
  * Holds the contents of a {@link ProcessorTopology}. Immutable.
@@ -145,6 +149,22 @@ public record TopologyGraph(
                 parts.apply(globals),
                 connectors,
                 callSites);
+    }
+
+    TopologyGraph withEngineStores(Function<SubTopology, List<StoreSpec>> added) {
+        List<SubTopology> parts = subTopologies.stream()
+                .map(part -> new SubTopology(
+                        part.id(),
+                        part.nodes(),
+                        Stream.concat(part.stores().stream(), added.apply(part).stream())
+                                .distinct()
+                                .toList()))
+                .toList();
+        Map<String, StoreSerdes> serdes = new HashMap<>(storeSerdes);
+        parts.forEach(part -> part.stores()
+                .forEach(store ->
+                        serdes.putIfAbsent(store.name(), new StoreSerdes(Serdes.ByteArray(), Serdes.ByteArray()))));
+        return new TopologyGraph(nodes, stores, serdes, repartitions, joined, parts, globals, connectors, callSites);
     }
 
     List<Copartition> copartitions() {

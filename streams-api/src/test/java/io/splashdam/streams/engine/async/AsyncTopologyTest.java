@@ -135,7 +135,7 @@ class AsyncTopologyTest {
             driver.createInputTopic("in", STRING, STRING).pipeInput("k", "v");
         }
         assertThat(calls.get(0).hasId()).isFalse();
-        assertThatThrownBy(() -> calls.get(0).id()).hasMessageContaining("exchange=topic");
+        assertThatThrownBy(() -> calls.get(0).id()).hasMessageContaining("exchange=packed");
     }
 
     @Test

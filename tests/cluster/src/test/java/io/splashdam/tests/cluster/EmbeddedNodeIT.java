@@ -76,6 +76,39 @@ class EmbeddedNodeIT {
     }
 
     @Test
+    void aNewApplicationSharesItsTasksAmongTheNodes() {
+        try (Splashdam first = node(1).quorum(quorum).open();
+                Splashdam second = node(2).join(first.listen(0)).open();
+                KafkaStreams one = start(first);
+                KafkaStreams other = start(second)) {
+            Eventually.holds(
+                    "each node has half of the tasks",
+                    () -> assertThat(List.of(one, other))
+                            .allSatisfy(app -> assertThat(app.metadataForLocalThreads())
+                                    .flatMap(thread -> thread.activeTasks())
+                                    .hasSize(3)));
+            addAndExpect(first, 1);
+            assertThat(CommandRun.of(
+                                    "consume",
+                                    "--topic",
+                                    "sums-totals-repartition",
+                                    "-b",
+                                    first.listen(0),
+                                    "--from-beginning",
+                                    "--exit-at-end",
+                                    "--value-format",
+                                    "long")
+                            .out()
+                            .lines())
+                    .as("the rows of the blocks")
+                    .hasSize(26)
+                    .containsOnly("1");
+            one.close();
+            addAndExpect(second, 2);
+        }
+    }
+
+    @Test
     void theClientFollowsLeadersAndCoordinators() {
         // With the default, the writes would stop when one of the two nodes does.
         try (Splashdam first =

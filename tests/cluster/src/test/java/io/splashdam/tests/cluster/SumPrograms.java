@@ -99,7 +99,8 @@ final class SumPrograms {
                     EMBEDDED);
             Pipeline pipeline = new Pipeline(
                     builder.build(),
-                    config(EMBEDDED, data.resolve("streams")),
+                    // The clients cover shared tasks, and this one the election.
+                    config(EMBEDDED, data.resolve("streams")).with("exchange", "local"),
                     Embedded.on(splashdam, ProcessCluster.CLIENT_TIMES));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 pipeline.close();

@@ -257,9 +257,9 @@ class RandomBacklogIT {
             settings.put("exchange", "local");
             settings.put("num.stream.threads", random.nextBoolean() ? "1" : "4");
         } else if (mode == Mode.CHANGED || mode == Mode.RESTARTED) {
-            settings.put("exchange", random.nextBoolean() ? "local" : "topic");
+            settings.put("exchange", List.of("local", "packed", "topic").get(random.nextInt(3)));
         } else if (mode == Mode.EMBEDDED_WITH_TOPICS) {
-            settings.put("exchange", "topic");
+            settings.put("exchange", random.nextBoolean() ? "packed" : "topic");
         } else if (random.nextBoolean()) {
             // Fetches and polls then return only a part of the backlog.
             settings.put("max.partition.fetch.bytes", "500");

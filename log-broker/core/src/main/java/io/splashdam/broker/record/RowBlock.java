@@ -1,0 +1,180 @@
+package io.splashdam.broker.record;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a block: the value of a record without a key, with which {@code exchange=packed} sends many rows through a
+ * repartition topic (ADR 89). The broker does not look into blocks; applications and tools do.
+ *
+ * <pre>
+ *   block  "splashdam-rows" kind:1 ( row* | watermarks )
+ *   row    timestamp-delta  length key  length value  count ( length name  length value )*
+ * </pre>
+ *
+ * <p>Numbers are zig-zag varints, and a length of -1 means null. Not thread-safe. Methods throw a {@link
+ * MalformedBatchException} for invalid bytes.
+ */
+public final class RowBlock {
+    /** The most rows of a block. */
+    public static final int MAX_ROWS = 1000;
+
+    private static final byte[] NAME = "splashdam-rows".getBytes(StandardCharsets.US_ASCII);
+    private static final Kind[] KINDS = Kind.values();
+
+    private final VarintReader reader = new VarintReader();
+    private final byte[] bytes;
+    private final int end;
+    private final Kind kind;
+    private int rows;
+    private long timestampMs;
+    private int keyAt;
+    private int keyLength;
+    private int valueAt;
+    private int valueLength;
+    private List<RecordHeader> headers = List.of();
+
+    /** Names the content of a block. A new version of the format is a new kind. */
+    public enum Kind {
+        ROWS(1),
+        /** Rows whose values are null or empty, because no operator reads them. */
+        ROWS_WITHOUT_VALUES(2),
+        /** No rows, but the watermarks of some upstream tasks. */
+        WATERMARKS(3);
+
+        private final byte id;
+
+        Kind(int id) {
+            this.id = (byte) id;
+        }
+
+        /** Returns a new array with the first bytes of such a block. */
+        public byte[] prefix() {
+            return ByteBuffer.allocate(NAME.length + 1).put(NAME).put(id).array();
+        }
+    }
+
+    private RowBlock(byte[] bytes, int at, int end, Kind kind) {
+        this.bytes = bytes;
+        this.end = end;
+        this.kind = kind;
+        reader.move(ByteBuffer.wrap(bytes), at, end);
+    }
+
+    /** Returns a reader before the first row, or null if the value is not a block. The bytes are not copied. */
+    public static @Nullable RowBlock of(byte[] value, int at, int length) {
+        if (length <= NAME.length || !Arrays.equals(value, at, at + NAME.length, NAME, 0, NAME.length)) {
+            return null;
+        }
+        for (Kind kind : KINDS) {
+            if (kind.id == value[at + NAME.length]) {
+                return new RowBlock(value, at + NAME.length + 1, at + length, kind);
+            }
+        }
+        throw new MalformedBatchException("A block of rows has the unknown kind " + value[at + NAME.length]
+                + "; use the version of Splashdam that has written it");
+    }
+
+    /** A copy of a row. */
+    // Instances are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    public record Row(long timestampMs, byte @Nullable [] key, byte @Nullable [] value, List<RecordHeader> headers) {}
+
+    /** Returns the rows of a value, for tools. Null if it is not a valid block, and empty if it has only watermarks. */
+    public static @Nullable List<Row> rowsOf(byte[] value, int at, int length) {
+        try {
+            RowBlock block = of(value, at, length);
+            return block == null ? null : block.copyRows();
+        } catch (MalformedBatchException e) {
+            return null;
+        }
+    }
+
+    private List<Row> copyRows() {
+        List<Row> copies = new ArrayList<>();
+        while (nextRow()) {
+            copies.add(new Row(timestampMs, copy(keyAt, keyLength), copy(valueAt, valueLength), headers));
+        }
+        return copies;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    /** Returns true if there are bytes that have not been read. */
+    public boolean hasRemaining() {
+        return reader.position() < end;
+    }
+
+    /** Reads the next number of a block of watermarks. */
+    public long nextNumber() {
+        return reader.readLong();
+    }
+
+    /** Moves to the next row. Returns false if there is none. */
+    public boolean nextRow() {
+        if (kind == Kind.WATERMARKS || !hasRemaining()) {
+            return false;
+        }
+        if (++rows > MAX_ROWS) {
+            throw new MalformedBatchException("Expected at most " + MAX_ROWS + " rows in a block, but found more");
+        }
+        timestampMs += reader.readLong();
+        keyLength = reader.readNullableLength();
+        keyAt = reader.skip(Math.max(0, keyLength));
+        valueLength = reader.readNullableLength();
+        valueAt = reader.skip(Math.max(0, valueLength));
+        int count = reader.readLength();
+        headers = count == 0 ? List.of() : readHeaders(count);
+        return true;
+    }
+
+    private List<RecordHeader> readHeaders(int count) {
+        List<RecordHeader> read = new ArrayList<>();
+        while (read.size() < count) {
+            int nameLength = reader.readLength();
+            String name = new String(bytes, reader.skip(nameLength), nameLength, StandardCharsets.UTF_8);
+            int length = reader.readNullableLength();
+            read.add(new RecordHeader(name, copy(reader.skip(Math.max(0, length)), length)));
+        }
+        return read;
+    }
+
+    private byte @Nullable [] copy(int at, int length) {
+        return length < 0 ? null : Arrays.copyOfRange(bytes, at, at + length);
+    }
+
+    /** Returns the timestamp of the row in milliseconds since 1970. */
+    public long timestampMs() {
+        return timestampMs;
+    }
+
+    /** Returns the position of the key in the array of the block. */
+    public int keyAt() {
+        return keyAt;
+    }
+
+    /** Returns the size of the key in bytes, or -1 for null. */
+    public int keyLength() {
+        return keyLength;
+    }
+
+    /** Returns the position of the value in the array of the block. */
+    public int valueAt() {
+        return valueAt;
+    }
+
+    /** Returns the size of the value in bytes, or -1 for null. */
+    public int valueLength() {
+        return valueLength;
+    }
+
+    public List<RecordHeader> headers() {
+        return headers;
+    }
+}

@@ -1,0 +1,185 @@
+package io.splashdam.streams.engine.changes;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.exchange.WatermarkRoutes;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.RepartitionOffsets;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.task.RequiredSerdes;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Repartition;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the exchange of an application, and checks a change of it (ADR 90). An application keeps the exchange of its
+ * last run unless the setting names another one. Used by one thread.
+ */
+final class ExchangeCheck {
+    private static final String WITHOUT_VALUES = "without.values";
+
+    private final ProcessorTopology topology;
+    private final String applicationId;
+    private final LogClient logClient;
+    private final StoreDefinition recorded;
+    private final List<String> existing;
+    private final @Nullable Exchange before;
+    private final Exchange exchange;
+    private final Map<TopicPartition, Long> drainedUpTo = new HashMap<>();
+    private final String problem;
+
+    /**
+     * @param topics all topics of the log
+     * @param recorded what the last run has written, or {@link StoreDefinition#UNKNOWN}
+     */
+    ExchangeCheck(
+            ProcessorTopology topology,
+            AppSettings settings,
+            LogClient logClient,
+            Set<String> topics,
+            StoreDefinition recorded) {
+        this.topology = topology;
+        this.applicationId = settings.applicationId();
+        this.logClient = logClient;
+        this.recorded = recorded;
+        this.existing = repartitions()
+                .filter(topic -> topics.contains(Exchange.physical(applicationId, topic)))
+                .toList();
+        String name = recorded.get(StoreDefinition.EXCHANGE);
+        // Kafka Streams records nothing.
+        this.before = !name.isEmpty() ? Exchange.of(name) : existing.isEmpty() ? null : Exchange.TOPIC;
+        this.exchange = settings.exchange().orElse(before != null ? before : ofNewApplication(settings));
+        expectSupported(settings);
+        this.problem = findProblem();
+    }
+
+    private Stream<String> repartitions() {
+        return topology.repartitions().stream().map(Repartition::topic);
+    }
+
+    /** A program that moves from a single node to a cluster must not begin to lose records as late. */
+    private Exchange ofNewApplication(AppSettings settings) {
+        Exchange byDefault = logClient.defaultExchange();
+        boolean needsOrder = byDefault.hasTopics()
+                && logClient.host() != null
+                && stores(settings).anyMatch(store -> !store.unordered().isEmpty());
+        return needsOrder ? Exchange.LOCAL : byDefault;
+    }
+
+    private Stream<DeclaredState.Store> stores(AppSettings settings) {
+        return DeclaredState.of(topology, settings, Exchange.PACKED).stores().stream();
+    }
+
+    private void expectSupported(AppSettings settings) {
+        if (!exchange.hasTopics() || topology.repartitions().isEmpty()) {
+            return;
+        }
+        WatermarkRoutes routes = TaskPlan.watermarkRoutes(topology);
+        if (exchange == Exchange.TOPIC && !routes.topics().isEmpty()) {
+            throw new StartFailure("With exchange=topic, watermarks do not pass the repartition topics "
+                    + routes.topics() + "; set exchange=packed");
+        }
+        if (exchange == Exchange.PACKED && logClient.hasOwnPartitioner()) {
+            throw new StartFailure(
+                    "With exchange=packed, the producer's partitioner does not see repartitioned records; set"
+                            + " exchange=topic, or replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner");
+        }
+        stores(settings)
+                .forEach(store -> store.unordered().stream()
+                        .filter(routes.returningTopics()::contains)
+                        .forEach(topic -> {
+                            throw new StartFailure(
+                                    "Store " + store.label() + " gets records through " + topic
+                                            + ", which leads back to the tasks that it comes from, so that their watermark would overtake"
+                                            + " these records; set exchange=local, or repartition() the other input of the join or merge too");
+                        }));
+    }
+
+    private String findProblem() {
+        List<String> lackingValues = List.of(recorded.get(WITHOUT_VALUES).split(","));
+        List<String> changed = existing.stream()
+                .filter(topic ->
+                        isChanged() || (lackingValues.contains(topic) && !RequiredSerdes.isValueless(topology, topic)))
+                .toList();
+        if (!isChanged() && changed.isEmpty()) {
+            return "";
+        }
+        String change =
+                isChanged() ? "cannot replace exchange=" + before : "has left out values that the topology now reads";
+        if (logClient.hasInstances(applicationId)) {
+            return change
+                    + ", and instances are running. Stop them all; one that was killed counts until its session expires";
+        }
+        StateReader reader = new StateReader(logClient, applicationId);
+        changed.forEach(topic -> drainedUpTo.putAll(reader.ends(Exchange.physical(applicationId, topic))));
+        List<String> unread = changed.stream().filter(reader::hasUnread).toList();
+        return unread.isEmpty()
+                ? ""
+                : change + ", and there are unread rows in " + String.join(", ", unread)
+                        + ". Stop the input, and run the application as it was until it has caught up";
+    }
+
+    Exchange exchange() {
+        return exchange;
+    }
+
+    boolean isChanged() {
+        return before != null && before != exchange;
+    }
+
+    /** Returns true if the application must not start, whatever {@code state.changes} is. */
+    boolean isRefused() {
+        return !problem.isEmpty();
+    }
+
+    /** Returns the entry of the plan, which a topology that has never repartitioned does not have. */
+    Optional<StateChange> change() {
+        StateChange.Outcome outcome = isChanged() || isRefused()
+                ? StateChange.Outcome.CHANGED
+                : before == null ? StateChange.Outcome.NEW : StateChange.Outcome.KEPT;
+        return before == null && topology.repartitions().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new StateChange("exchange", "exchange " + exchange, outcome, problem, ""));
+    }
+
+    /** Returns what has to be recorded for the next run, if anything. */
+    Map<String, StoreDefinition> unrecorded() {
+        String withoutValues = repartitions()
+                .filter(topic -> exchange == Exchange.PACKED && RequiredSerdes.isValueless(topology, topic))
+                .collect(Collectors.joining(","));
+        Map<String, String> fields =
+                Map.of(StoreDefinition.EXCHANGE, exchange.toString(), WITHOUT_VALUES, withoutValues);
+        boolean isImplied = recorded.fields().isEmpty()
+                && (exchange == Exchange.TOPIC || topology.repartitions().isEmpty());
+        return isImplied || fields.equals(recorded.fields())
+                ? Map.of()
+                : Map.of(StoreDefinitions.EXCHANGE, new StoreDefinition(fields));
+    }
+
+    /** Carries out a change. The repartition topics must exist. If it is interrupted, the next start repeats it. */
+    void apply(long nowMs) {
+        try {
+            if (exchange.hasTopics()) {
+                RepartitionOffsets.commit(topology, applicationId, logClient, drainedUpTo);
+            }
+            StoreDefinitions.write(logClient, applicationId, unrecorded(), nowMs);
+        } catch (LogAccessFailure e) {
+            // Another instance may have done it, and have joined the group.
+            if (!StoreDefinitions.read(logClient, applicationId)
+                    .entrySet()
+                    .containsAll(unrecorded().entrySet())) {
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.splashdam.streams.engine.exchange;
+
+import io.splashdam.broker.record.RowBlock;
+import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.serde.StandardCodecs;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** Collects rows in the format that {@link RowBlock} reads. */
+final class BlockBuilder {
+    private static final int MAX_LENGTH_BYTES = 5;
+    private static final int MAX_TIMESTAMP_BYTES = 10;
+
+    private final ByteSink bytes = new ByteSink(0);
+    private final int prefixBytes;
+    private long lastTimestampMs;
+    private int rows;
+
+    BlockBuilder(RowBlock.Kind kind) {
+        byte[] prefix = kind.prefix();
+        prefixBytes = prefix.length;
+        bytes.write(prefix, 0, prefixBytes);
+    }
+
+    /** Returns a size that a row does not exceed in a block. */
+    static long maxBytesOf(Row serialized) {
+        long size = MAX_TIMESTAMP_BYTES
+                + 3L * MAX_LENGTH_BYTES
+                + serialized.key().length()
+                + serialized.value().length();
+        List<Header> headers = serialized.headers();
+        for (int i = 0; i < headers.size(); i++) {
+            byte[] value = headers.get(i).value();
+            size += 2 * MAX_LENGTH_BYTES + 3L * headers.get(i).key().length() + (value == null ? 0 : value.length);
+        }
+        return size;
+    }
+
+    BlockBuilder add(Row serialized) {
+        bytes.writeVarlong(serialized.timestampMs() - lastTimestampMs);
+        lastTimestampMs = serialized.timestampMs();
+        write(serialized.key());
+        write(serialized.value());
+        List<Header> headers = serialized.headers();
+        bytes.writeVarlong(headers.size());
+        for (int i = 0; i < headers.size(); i++) {
+            write(headers.get(i).key().getBytes(StandardCharsets.UTF_8));
+            write(headers.get(i).value());
+        }
+        rows++;
+        return this;
+    }
+
+    private void write(Field field) {
+        bytes.writeVarlong(field.length());
+        if (field.length() > 0) {
+            bytes.write(field.bytes(), field.at(), field.length());
+        }
+    }
+
+    private void write(byte @Nullable [] array) {
+        write(Field.of(array, StandardCodecs.BYTE_ARRAY));
+    }
+
+    int rows() {
+        return rows;
+    }
+
+    ByteSink bytes() {
+        return bytes;
+    }
+
+    void clear() {
+        bytes.truncate(prefixBytes);
+        lastTimestampMs = 0;
+        rows = 0;
+    }
+}

@@ -1,0 +1,38 @@
+package io.splashdam.streams.engine.exchange;
+
+import io.splashdam.streams.engine.task.Outputs;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Packs the records for some topics, and passes those for all others on. */
+public final class PackedOutputs implements Outputs {
+    private final Outputs outputs;
+    private final Map<String, Boolean> hasValues;
+    private final Map<String, PackedTopic> topics = new HashMap<>();
+
+    /** @param hasValues for each packed topic, by its name in the log: false if no operator reads its values */
+    public PackedOutputs(Outputs outputs, Map<String, Boolean> hasValues) {
+        this.outputs = outputs;
+        this.hasValues = hasValues;
+    }
+
+    @Override
+    public Outputs.TopicOutput topic(String topic) {
+        return hasValues.containsKey(topic) ? packed(topic) : outputs.topic(topic);
+    }
+
+    PackedTopic packed(String topic) {
+        return topics.computeIfAbsent(
+                topic, any -> new PackedTopic(outputs.topic(topic), hasValues.getOrDefault(topic, true)));
+    }
+
+    @Override
+    public boolean writesWithoutCommit() {
+        return outputs.writesWithoutCommit();
+    }
+
+    /** Sends the blocks that are not full. Must be called before each commit. */
+    public void flush() {
+        topics.values().forEach(PackedTopic::flush);
+    }
+}

@@ -1,0 +1,95 @@
+package io.splashdam.streams.engine.exchange;
+
+import io.splashdam.broker.record.RowBlock;
+import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.task.Outputs;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Packs the rows that the tasks of a thread send to a repartition topic into one block for each partition. */
+final class PackedTopic implements Outputs.TopicOutput {
+    private static final int MAX_BLOCK_BYTES = 15 << 10;
+
+    private final Outputs.TopicOutput topic;
+    private final RowBlock.Kind kind;
+    private final BlockBuilder[] blocks;
+    private final Row record = Row.reusable();
+
+    /** A larger row gets a block of its own, which the topic may refuse. */
+    private final int maxRowBytes;
+
+    private final int maxBlockBytes;
+
+    PackedTopic(Outputs.TopicOutput topic, boolean hasValues) {
+        this.topic = topic;
+        this.kind = hasValues ? RowBlock.Kind.ROWS : RowBlock.Kind.ROWS_WITHOUT_VALUES;
+        this.blocks = new BlockBuilder[topic.partitionCount()];
+        Arrays.setAll(blocks, partition -> new BlockBuilder(kind));
+        int accepted = MAX_BLOCK_BYTES;
+        while (accepted > 0 && topic.refusal(record(new byte[accepted], accepted)) != null) {
+            accepted /= 2;
+        }
+        this.maxBlockBytes = accepted;
+        this.maxRowBytes = accepted - kind.prefix().length;
+    }
+
+    @Override
+    public int partitionCount() {
+        return blocks.length;
+    }
+
+    @Override
+    public @Nullable RuntimeException refusal(Row serialized) {
+        return BlockBuilder.maxBytesOf(serialized) > maxRowBytes ? topic.refusal(alone(serialized)) : null;
+    }
+
+    @Override
+    public void append(int partition, Row serialized) {
+        BlockBuilder block = blocks[partition];
+        long rowBytes = BlockBuilder.maxBytesOf(serialized);
+        if (block.rows() == RowBlock.MAX_ROWS || block.bytes().size() + rowBytes > maxBlockBytes) {
+            send(partition);
+        }
+        if (rowBytes > maxRowBytes) {
+            topic.append(partition, alone(serialized));
+        } else {
+            block.add(serialized);
+        }
+    }
+
+    /** Sends all collected rows. */
+    void flush() {
+        for (int partition = 0; partition < blocks.length; partition++) {
+            send(partition);
+        }
+    }
+
+    /** Sends a block to each partition, behind the collected rows. */
+    void broadcast(byte[] block) {
+        for (int partition = 0; partition < blocks.length; partition++) {
+            send(partition);
+            topic.append(partition, record(block, block.length));
+        }
+    }
+
+    private void send(int partition) {
+        BlockBuilder block = blocks[partition];
+        if (block.rows() > 0) {
+            topic.append(partition, record(block.bytes().array(), block.bytes().size()));
+            block.clear();
+        }
+    }
+
+    private Row alone(Row serialized) {
+        ByteSink block = new BlockBuilder(kind).add(serialized).bytes();
+        return record(block.array(), block.size());
+    }
+
+    /** A block has the present time, which a broker accepts whatever the times of its rows are. */
+    private Row record(byte[] block, int length) {
+        record.value().wrapBytes(block, 0, length);
+        return record.reuse(System.currentTimeMillis(), List.of(), null);
+    }
+}

@@ -1,0 +1,45 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.processor.TaskId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Tells the instances of a group how far each task has ended its input. The mark is the number of the last operator that
+ * was notified, in the metadata of each offset of the task. A later run removes it with its first record.
+ */
+public final class EndMarks {
+    static final String ENTRY = CommitMetadata.OF_INPUT + "end";
+
+    private final GroupLayout layout;
+    private final Map<TopicPartition, Long> marks = new HashMap<>();
+
+    /** Reads the committed marks of all tasks. */
+    public EndMarks(LogClient logClient, String applicationId, GroupLayout layout) {
+        this.layout = layout;
+        Set<TopicPartition> inputs = new HashSet<>();
+        layout.stateful().forEach(task -> inputs.addAll(layout.inputs(task)));
+        logClient
+                .committedMetadata(applicationId, inputs)
+                .forEach((input, text) -> marks.put(input, of(CommitMetadata.decode(text))));
+    }
+
+    static long of(CommitMetadata metadata) {
+        return metadata.emittedMs().getOrDefault(ENTRY, 0L);
+    }
+
+    /** Returns the tasks of a sub-topology that have yet to notify the operator with this number. */
+    public Set<TaskId> before(int subTopology, int operator) {
+        return layout.stateful().stream()
+                .filter(task -> task.subtopology() == subTopology)
+                .filter(task ->
+                        layout.inputs(task).stream().anyMatch(input -> marks.getOrDefault(input, 0L) < operator))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}
