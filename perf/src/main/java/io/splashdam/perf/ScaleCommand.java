@@ -28,10 +28,10 @@ import picocli.CommandLine.Option;
 /** Implements {@code perf scale}. */
 @Command(
         name = "scale",
-        description = "Measure how cost grows with partitions, connections, record size, state and topology depth.",
+        description = "Measure how cost grows with partitions, connections, record size, state, depth and instances.",
         footerHeading = "%n",
         footer = {
-            "All curves take about 10 minutes on two cores, and up to 6 GB of temporary data.",
+            "All curves take about 20 minutes on two cores, and up to 6 GB of temporary data.",
             "",
             "Examples:",
             "  splashdam perf scale --results results",

@@ -4,6 +4,8 @@ import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.topology.TopicAccess;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.KafkaFailures;
+import java.io.Reader;
+import java.io.Writer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +33,7 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
 
     private final ConnectOptions connect;
     private final int replicas;
+    private final int partitionCount;
     private final TopicAdmin admin;
     private String durability = "";
 
@@ -43,6 +46,12 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
      * @param replicas the replication factor of new topics; -1 for the broker's default
      */
     public KafkaTopicAccess(ConnectOptions connect, int replicas) {
+        this(connect, replicas, PARTITIONS);
+    }
+
+    /** Connects to a broker, whose new topics get another number of partitions than the usual one. */
+    public KafkaTopicAccess(ConnectOptions connect, int replicas, int partitionCount) {
+        this.partitionCount = partitionCount;
         this.connect = connect;
         this.replicas = replicas;
         this.admin = new TopicAdmin(connect);
@@ -51,7 +60,7 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
     @Override
     public void create(String topic) throws LoadFailure {
         try {
-            durability = admin.create(topic, PARTITIONS, replicas, Map.of("retention.ms", "-1"))
+            durability = admin.create(topic, partitionCount, replicas, Map.of("retention.ms", "-1"))
                     .durability();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -103,8 +112,8 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
         admin.deleteAll(prefix);
     }
 
-    private static List<TopicPartition> partitions(String topic) {
-        return IntStream.range(0, PARTITIONS)
+    private List<TopicPartition> partitions(String topic) {
+        return IntStream.range(0, partitionCount)
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();
     }
@@ -125,13 +134,13 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
         ProducerWriter(KafkaProducer<byte[], byte[]> producer, List<String> topics) {
             this.producer = producer;
             this.topics = topics;
-            this.ends = new long[topics.size()][PARTITIONS];
+            this.ends = new long[topics.size()][partitionCount];
         }
 
         @Override
         public void append(int topic, long timestampMs, byte @Nullable [] key, byte[] value) {
             requireNoError();
-            Integer partition = key == null ? Integer.valueOf((int) (keyless++ % PARTITIONS)) : null;
+            Integer partition = key == null ? Integer.valueOf((int) (keyless++ % partitionCount)) : null;
             producer.send(new ProducerRecord<>(topics.get(topic), partition, timestampMs, key, value), (at, error) -> {
                 if (error == null) {
                     ends[topic][at.partition()] = at.offset() + 1;

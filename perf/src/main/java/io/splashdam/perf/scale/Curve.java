@@ -55,7 +55,19 @@ public enum Curve {
             List.of(1, 2, 5, 10, 20, 35, 50),
             List.of(Panel.PROCESS_CPU, Panel.RATE, Panel.LATENCY, Panel.MEMORY),
             "A chain of mapValues, filter, map and flatMapValues with trivial functions on Long values. "
-                    + Conditions.TOPOLOGY);
+                    + Conditions.TOPOLOGY),
+    /** The instances that share the tasks of an application. */
+    INSTANCES(
+            Axis.linear("instances"),
+            List.of(1, 2, 4, 8),
+            List.of(Panel.GROUP_CPU, Panel.RATE),
+            Conditions.GROUP + " Each topic has " + GroupCurve.PARTITIONS + " partitions."),
+    /** The partitions of the topics of such an application. */
+    TASKS(
+            Axis.logarithmic("partitions of each topic"),
+            List.of(6, 60, 200, 600),
+            List.of(Panel.GROUP_CPU, Panel.RATE),
+            Conditions.GROUP + " There are " + GroupCurve.INSTANCES + " instances.");
 
     private final Axis axis;
     private final List<Integer> sizes;
@@ -74,6 +86,8 @@ public enum Curve {
                 + RawProducer.MAX_IN_FLIGHT + " requests are in flight.";
         static final String SMALL_REQUESTS =
                 BROKER + " Each request has 10 records of 100 B. The fixed rate is 2,000 requests/s.";
+        static final String GROUP =
+                "A count in windows with watermarks, behind a repartitioning, processes a backlog on three nodes.";
         static final String TOPOLOGY =
                 "The broker with 6 partitions and the check of the output are in the same process," + " with a heap of "
                         + TopologyCurve.HEAP_MB + " MB. The fixed rate is 2,000 records/s.";

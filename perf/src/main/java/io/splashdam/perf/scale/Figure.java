@@ -10,6 +10,10 @@ public enum Figure {
     MB_PER_S("MB/s"),
     /** The CPU time per record at that rate. */
     CPU_US("full load"),
+    /** The CPU time per record of all instances of an application. */
+    INSTANCES_CPU_US("instances"),
+    /** The same of all brokers. */
+    BROKERS_CPU_US("brokers"),
     /** The broker's CPU time per record at the fixed rate. */
     PACED_CPU_US("fixed rate"),
     /** The same while a consumer reads all partitions. */

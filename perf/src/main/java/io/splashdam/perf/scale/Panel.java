@@ -16,6 +16,9 @@ record Panel(String title, Axis axis, List<Figure> figures) {
             Figure.CONSUMED_CPU_US);
     static final Panel PROCESS_CPU = of("CPU of the process", Axis.linear("µs per record at full load"), Figure.CPU_US);
 
+    static final Panel GROUP_CPU =
+            of("CPU", Axis.linear("µs per record at full load"), Figure.INSTANCES_CPU_US, Figure.BROKERS_CPU_US);
+
     static Panel of(String title, Axis axis, Figure... figures) {
         return new Panel(title, axis, List.of(figures));
     }

@@ -23,6 +23,7 @@ public record ScalePlan(
             throws IOException, LoadFailure, InterruptedException {
         switch (curve) {
             case PARTITIONS, CONNECTIONS, SIZE -> BrokerCurve.measure(this, workspace, listener);
+            case INSTANCES, TASKS -> GroupCurve.measure(this, workspace, listener);
             case STATE, DEPTH -> TopologyCurve.measure(this, workspace, listener);
         }
     }

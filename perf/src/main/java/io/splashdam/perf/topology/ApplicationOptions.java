@@ -40,13 +40,17 @@ public final class ApplicationOptions {
         }
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("processing.guarantee", "exactly_once_v2");
-        settings.put("commit.interval.ms", "100");
+
         settings.put("num.stream.threads", "1");
         settings.put("statestore.cache.max.bytes", String.valueOf(16 << 20));
         settings.put("batch.size", String.valueOf(128 << 10));
         settings.putAll(ofBoth);
         if (isKafkaStreams) {
             settings.putAll(ofKafkaStreams);
+        }
+        if (!"exactly_once_v2".equals(settings.get("processing.guarantee"))) {
+            // With transactions, this is the default of both. Naming it would turn our commits of idle threads off.
+            settings.putIfAbsent("commit.interval.ms", "100");
         }
         return settings;
     }

@@ -49,7 +49,7 @@ public final class TopologyProgram {
     public static void main(String[] args) {
         try (InputStream file = Files.newInputStream(Path.of(args[0]))) {
             var settings = new Properties();
-            settings.put("main.consumer.interceptor.classes", "io.splashdam.perf.kafka.FirstRecordsReporter");
+            settings.put("main.consumer.metric.reporters", "io.splashdam.perf.kafka.FirstRecordsReporter");
             settings.load(file);
             run(settings, new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
         } catch (IOException | RuntimeException | LinkageError e) {
