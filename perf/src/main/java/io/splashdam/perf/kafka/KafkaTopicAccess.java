@@ -77,6 +77,8 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
     public Writer writer(List<String> topics, boolean isBatched) {
         Map<String, Object> settings = new HashMap<>(connect.clientConfig(Map.of()));
         settings.putAll(Map.of("acks", "all", "batch.size", BATCH_BYTES, "linger.ms", isBatched ? FILL_LINGER_MS : 0));
+        // With less than a batch for each partition, the producer would send nearly empty ones.
+        settings.putIfAbsent("buffer.memory", Math.max(32L << 20, 2L * partitionCount * BATCH_BYTES));
         return new ProducerWriter(
                 new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer()), topics);
     }

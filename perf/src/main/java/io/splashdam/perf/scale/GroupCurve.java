@@ -99,6 +99,8 @@ final class GroupCurve {
             }
             awaitEvenShares(apps, 2 * partitions);
             Point point = process(apps).build(size, "");
+            // Otherwise the others would take the tasks of the first one.
+            apps.forEach(app -> app.close(Duration.ZERO));
             apps.forEach(KafkaStreams::close);
             check(topics, id + "-out");
             topics.deleteAll(id + "-");

@@ -17,6 +17,9 @@ import java.util.Set;
 public record CatchUp(Lifecycle app) {
     private static final long CHECK_MS = 20;
 
+    /** Each check fetches all offsets of the group. */
+    private static final long PARTITIONS_PER_MS = 2;
+
     /** Implements {@link KafkaStreams#awaitCaughtUp}. */
     public boolean await(Duration timeout) throws InterruptedException {
         long deadlineNs = Lifecycle.deadlineNs(timeout);
@@ -105,7 +108,7 @@ public record CatchUp(Lifecycle app) {
             if (app.state().hasCompletedShutdown() || System.nanoTime() - deadlineNs > 0) {
                 return false;
             }
-            Thread.sleep(CHECK_MS);
+            Thread.sleep(Math.max(CHECK_MS, check.partitionCount() / PARTITIONS_PER_MS));
         }
         return true;
     }

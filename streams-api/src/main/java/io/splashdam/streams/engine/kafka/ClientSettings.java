@@ -71,6 +71,7 @@ record ClientSettings(
 
     private static final long DEFAULT_BUFFER_BYTES = 32 << 20;
     private static final int BATCH_BYTES = 128 * 1024;
+    private static final int MIN_BATCH_BYTES = 4 * 1024;
     private static final int POLL_RECORDS = 16 * 1024;
 
     ClientSettings {
@@ -96,6 +97,18 @@ record ClientSettings(
     /** Returns the settings for the clients of a stream thread. */
     ClientSettings ofThread(int number) {
         return new ClientSettings(bootstrap, timeoutMs, replicationFactor, userSettings, clients.ofThread(number));
+    }
+
+    /**
+     * Returns settings for a producer that writes so many partitions in turn. If their batches did not fit into its
+     * buffer, it would send each of them nearly empty (curve {@code tasks} of {@code perf scale}).
+     */
+    ClientSettings forOutputPartitions(int partitions) {
+        long bufferBytes = number(given("producer."), ProducerConfig.BUFFER_MEMORY_CONFIG, DEFAULT_BUFFER_BYTES);
+        long batchBytes = Math.max(MIN_BATCH_BYTES, bufferBytes / 2 / Math.max(1, partitions));
+        return batchBytes < BATCH_BYTES
+                ? withDefaults(Map.of(ProducerConfig.BATCH_SIZE_CONFIG, (int) batchBytes))
+                : this;
     }
 
     /** Returns these settings together with those of an application, which they override. */

@@ -350,7 +350,8 @@ public final class KafkaCluster implements LogClient {
     @Override
     public GroupMember member(
             String applicationId, int number, ProcessingGuarantee guarantee, GroupMember.Context context) {
-        ClientSettings ofThread = settings.ofThread(number);
+        ClientSettings ofThread =
+                settings.ofThread(number).forOutputPartitions(context.layout().outputPartitions());
         return context.settings().protocol() == GroupProtocol.STREAMS
                 ? StreamsMember.of(this, ofThread, applicationId, number, guarantee, context)
                 : new ClassicMember(this, ofThread, applicationId, number, guarantee, context);

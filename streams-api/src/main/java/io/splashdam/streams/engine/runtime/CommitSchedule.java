@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
 /**
- * Decides when to commit. While there is input to process, a commit begins after the commit interval, or when a limit
- * has been reached. When all input has been processed and no commit is pending, it begins earlier, because neither the
+ * Decides when to commit. While there is input to process, a commit begins one interval after the end of the last one,
+ * so that slow commits cover more records, or when a limit has been reached. When all input has been processed and no commit is pending, it begins earlier, because neither the
  * thread nor the disk is busy.
  *
  * <p>Has no side effects and reads no clock.
@@ -11,6 +11,9 @@ final class CommitSchedule {
     private final long intervalMs;
     private final long idleIntervalMs;
     private long lastMs;
+
+    /** When the last commit was last seen pending. */
+    private long endedMs;
 
     /** States whether a limit requires an early commit. */
     enum Pressure {
@@ -51,12 +54,15 @@ final class CommitSchedule {
         this.intervalMs = intervalMs;
         this.idleIntervalMs = Math.min(idleIntervalMs, intervalMs);
         this.lastMs = nowMs;
+        this.endedMs = nowMs;
     }
 
     /** @param hasRead false if the last poll has found no records */
     Step next(long nowMs, Work work, boolean hasRead) {
-        long dueAfterMs = hasRead || work.isBusy() ? intervalMs : idleIntervalMs;
-        if (work.pressure == Pressure.NONE && !(work.hasUncommitted && nowMs - since(nowMs) >= dueAfterMs)) {
+        if (work.isCommitting) {
+            endedMs = nowMs;
+        }
+        if (work.pressure == Pressure.NONE && !(work.hasUncommitted && dueInMs(nowMs, hasRead || work.isBusy()) == 0)) {
             return Step.CONTINUE;
         }
         if (work.hasPendingCalls) {
@@ -68,18 +74,18 @@ final class CommitSchedule {
     /** Starts the next interval. The time that the commit has taken so far does not count. */
     void onCommit(long nowMs) {
         lastMs = nowMs;
+        endedMs = nowMs;
     }
 
     /** Returns how long the thread may wait for input before a commit is due, in milliseconds. */
     long waitMs(long nowMs, Work work) {
-        return work.hasUncommitted
-                ? Math.max(0, since(nowMs) - nowMs + (work.isBusy() ? intervalMs : idleIntervalMs))
-                : Long.MAX_VALUE;
+        return work.hasUncommitted ? dueInMs(nowMs, work.isBusy()) : Long.MAX_VALUE;
     }
 
-    /** Returns the time of the last commit. It is corrected if the clock has been set back. */
-    private long since(long nowMs) {
+    /** The times of the last commit are corrected if the clock has been set back. */
+    private long dueInMs(long nowMs, boolean isBusy) {
         lastMs = Math.min(lastMs, nowMs);
-        return lastMs;
+        endedMs = Math.min(endedMs, nowMs);
+        return Math.max(0, isBusy ? endedMs - nowMs + intervalMs : lastMs - nowMs + idleIntervalMs);
     }
 }

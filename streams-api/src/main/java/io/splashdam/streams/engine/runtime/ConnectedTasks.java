@@ -76,6 +76,11 @@ final class ConnectedTasks {
         return queues;
     }
 
+    /** Returns the tasks, upstream tasks first. */
+    Collection<Task> tasks() {
+        return tasks;
+    }
+
     InputOrder order() {
         return order;
     }

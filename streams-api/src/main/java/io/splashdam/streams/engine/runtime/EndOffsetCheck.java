@@ -22,11 +22,15 @@ public final class EndOffsetCheck {
         this.logClient = logClient;
         Set<TopicPartition> partitions = new HashSet<>();
         for (String topic : topics) {
-            for (int i = 0; i < logClient.partitionCount(topic); i++) {
+            for (int i = logClient.partitionCount(topic) - 1; i >= 0; i--) {
                 partitions.add(new TopicPartition(topic, i));
             }
         }
         ends = logClient.logEndOffsets(partitions);
+    }
+
+    public int partitionCount() {
+        return ends.size();
     }
 
     /** Returns true if no record has been written between this check and another one. */

@@ -26,6 +26,7 @@ public final class GroupLayout {
     private final Map<TaskId, List<TopicPartition>> inputs = new TreeMap<>();
     private final Map<TopicPartition, TaskId> readers = new HashMap<>();
     private final String applicationId;
+    private final int outputPartitions;
     private final Set<TaskId> stateful = new TreeSet<>();
     private final Map<Integer, SubTopology> parts = new HashMap<>();
 
@@ -37,6 +38,13 @@ public final class GroupLayout {
     public GroupLayout(
             ProcessorTopology topology, TaskPlan taskPlan, String applicationId, ToIntFunction<String> partitionCount) {
         this.applicationId = applicationId;
+        this.outputPartitions = topology.subTopologies().stream()
+                .flatMap(part -> part.sinks().stream())
+                .filter(sink -> sink.topicExtractor() == null)
+                .map(sink -> Exchange.TOPIC.topic(topology, applicationId, sink.topic()))
+                .distinct()
+                .mapToInt(topic -> Math.max(0, partitionCount.applyAsInt(topic)))
+                .sum();
         for (SubTopology part : topology.subTopologies()) {
             parts.put(part.id(), part);
             for (int partition = 0; partition < taskPlan.partitions().getOrDefault(part.id(), 0); partition++) {
@@ -65,6 +73,11 @@ public final class GroupLayout {
         }
         of.add(input);
         readers.put(input, task);
+    }
+
+    /** Returns the number of partitions to which the sinks are known to write. */
+    public int outputPartitions() {
+        return outputPartitions;
     }
 
     /** Returns all tasks of the application. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ final class RecordFlow {
     private final WorkLimit workerLimit = new WorkLimit(WORKER_RESULTS_BUDGET_MS, 1, MAX_WORKER_RESULTS);
     private List<ConnectedTasks> groups = List.of();
     private List<Task> tasks = List.of();
-    private Runnable advanceWatermarks = () -> {};
+    private Consumer<Collection<Task>> advanceWatermarks = some -> {};
     private Predicate<TopicPartition> isReadToEnd = partition -> true;
     private long maxIdleMs;
     private @Nullable Workers workers;
@@ -82,13 +83,16 @@ final class RecordFlow {
     }
 
     /** Sets the tasks whose records are ordered together. */
-    void arrange(Collection<Map<Task, SubTopology>> connected, Runnable watermarks) {
+    void arrange(Collection<Map<Task, SubTopology>> connected, Consumer<Collection<Task>> watermarks) {
         tasks = connected.stream().flatMap(group -> group.keySet().stream()).toList();
+        Map<Task, List<InputQueue>> byTask = queues.values().stream().collect(Collectors.groupingBy(InputQueue::task));
         groups = connected.stream()
                 .map(group -> new ConnectedTasks(
                         group,
                         topic -> exchanges.of(topic) != null,
-                        queues.values(),
+                        group.size() == 1
+                                ? byTask.getOrDefault(group.keySet().iterator().next(), List.of())
+                                : queues.values(),
                         ofGroup -> new InputOrder(ofGroup, maxIdleMs, isReadToEnd)))
                 .toList();
         advanceWatermarks = watermarks;
@@ -177,8 +181,8 @@ final class RecordFlow {
         while (!isTurnOver && group.next() != null) {
             records += processRun(group);
             drainExchanges();
-            advanceWatermarks.run();
-            isTurnOver |= turn.isOver() || areOutputsFull.getAsBoolean() || areStoresFull();
+            advanceWatermarks.accept(group.tasks());
+            isTurnOver |= turn.isOver() || areOutputsFull.getAsBoolean() || areStoresFull(group.tasks());
         }
         for (InputQueue queue : group.queues()) {
             report(queue, nowMs);
@@ -221,6 +225,10 @@ final class RecordFlow {
 
     /** Returns true if the stores of a task have reached their heap limit. */
     boolean areStoresFull() {
+        return areStoresFull(tasks);
+    }
+
+    private static boolean areStoresFull(Collection<Task> tasks) {
         for (Task task : tasks) {
             if (task.isFull()) {
                 return true;

@@ -266,7 +266,7 @@ public final class StateUpdater implements AutoCloseable {
     private boolean restore(Set<TaskId> tasks) {
         Set<TaskId> open = new LinkedHashSet<>();
         tasks.forEach(task -> {
-            if (held(task) != null) {
+            if (isToRun(task) && held(task) != null) {
                 open.add(task);
             }
         });
@@ -274,7 +274,9 @@ public final class StateUpdater implements AutoCloseable {
         if (!settled.isEmpty()) {
             Map<TaskId, Map<TopicPartition, Long>> committed = committed(settled);
             settled = withoutOpenTransactions(committed.keySet());
-            settled.forEach(task -> restore(task, committed.getOrDefault(task, Map.of())));
+            settled.stream()
+                    .filter(this::isToRun)
+                    .forEach(task -> restore(task, committed.getOrDefault(task, Map.of())));
         }
         return settled.size() == tasks.size();
     }

@@ -60,7 +60,7 @@ final class TaskRunner {
         sentMs = 0;
         watermarks = new WatermarkFlow(topology, inMemory, localPartitions::drain, this::isAtEnd);
         deferred.tasks(ordered);
-        flow.arrange(wiring.connected(ordered), () -> watermarks.advance(nowMs));
+        flow.arrange(wiring.connected(ordered), some -> watermarks.advance(some, nowMs));
     }
 
     /** See {@link Engine#startWorkers}. */

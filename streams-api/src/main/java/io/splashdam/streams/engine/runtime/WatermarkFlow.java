@@ -6,8 +6,10 @@ import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +27,7 @@ import java.util.function.BiPredicate;
  * <p>Owned by the engine's thread.
  */
 final class WatermarkFlow {
-    private final List<Task> upstreamFirst = new ArrayList<>();
+    private final Set<Task> upstreamFirst = new LinkedHashSet<>();
     private final Map<TaskId, List<Task>> downstream = new HashMap<>();
     private final Set<Task> unsent = new HashSet<>();
     private final Runnable drainLocalPartitions;
@@ -78,9 +80,14 @@ final class WatermarkFlow {
      * @throws io.splashdam.streams.engine.operator.OperatorFailure if the user's code throws an exception
      */
     boolean advance(long nowMs) {
+        return advance(upstreamFirst, nowMs);
+    }
+
+    /** Does the same for some tasks, which are given upstream first. */
+    boolean advance(Collection<Task> tasks, long nowMs) {
         boolean hasForwarded = false;
-        for (Task task : upstreamFirst) {
-            if (!task.isIdle()) {
+        for (Task task : tasks) {
+            if (!upstreamFirst.contains(task) || !task.isIdle()) {
                 // The watermark must not overtake records that are held during an asynchronous call.
                 continue;
             }

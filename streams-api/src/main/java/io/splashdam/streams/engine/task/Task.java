@@ -303,7 +303,7 @@ public final class Task implements AutoCloseable {
 
     /** Returns true if no operator holds records. */
     public boolean isIdle() {
-        return deferring.values().stream().allMatch(DeferringOperator::isIdle);
+        return deferring.isEmpty() || deferring.values().stream().allMatch(DeferringOperator::isIdle);
     }
 
     /** Returns true if the task should receive no more records for now. */

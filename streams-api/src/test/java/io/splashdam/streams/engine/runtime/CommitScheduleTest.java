@@ -22,9 +22,7 @@ class CommitScheduleTest {
         assertThat(times.next(1_099, QUEUED, false)).isEqualTo(Step.CONTINUE);
         assertThat(times.next(1_100, DONE, true)).isEqualTo(Step.BEGIN_COMMIT);
         assertThat(times.next(1_100, QUEUED, false)).isEqualTo(Step.BEGIN_COMMIT);
-        assertThat(times.next(1_100, COMMITTING, true))
-                .as("the next commit begins even if the previous one is pending")
-                .isEqualTo(Step.BEGIN_COMMIT);
+
         assertThat(times.next(1_100, NOTHING, true)).isEqualTo(Step.CONTINUE);
     }
 
@@ -47,6 +45,13 @@ class CommitScheduleTest {
         assertThat(atOnce.next(1_000, COMMITTING, false)).isEqualTo(Step.CONTINUE);
         assertThat(atOnce.waitMs(1_000, DONE)).isZero();
         assertThat(atOnce.waitMs(1_000, COMMITTING)).isEqualTo(100);
+    }
+
+    @Test
+    void theIntervalBeginsWhenASlowCommitHasEnded() {
+        assertThat(times.next(1_300, COMMITTING, true)).isEqualTo(Step.CONTINUE);
+        assertThat(times.next(1_399, QUEUED, true)).isEqualTo(Step.CONTINUE);
+        assertThat(times.next(1_400, QUEUED, true)).isEqualTo(Step.BEGIN_COMMIT);
     }
 
     @Test
