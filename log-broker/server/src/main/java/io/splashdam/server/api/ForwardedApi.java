@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.message.AddRaftVoterResponseData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
@@ -20,7 +20,6 @@ import org.apache.kafka.common.message.ElectLeadersResponseData;
 import org.apache.kafka.common.message.ElectLeadersResponseData.PartitionResult;
 import org.apache.kafka.common.message.ElectLeadersResponseData.ReplicaElectionResult;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
-import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
 import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 import org.apache.kafka.common.message.UnregisterControllerResponseData;
@@ -80,11 +79,9 @@ final class ForwardedApi implements RequestHandler<ApiMessage> {
         return switch (ApiMessageType.fromApiKey(request.apiKey())) {
             case ELECT_LEADERS -> failedElection((ElectLeadersRequestData) request, version, error, text);
             case ALTER_PARTITION_REASSIGNMENTS ->
-                new AlterPartitionReassignmentsResponseData()
-                        .setErrorCode(error)
-                        .setErrorMessage(text);
+                Reassignments.failed((AlterPartitionReassignmentsRequestData) request, error, text);
             case LIST_PARTITION_REASSIGNMENTS ->
-                new ListPartitionReassignmentsResponseData().setErrorCode(error).setErrorMessage(text);
+                Reassignments.failed((ListPartitionReassignmentsRequestData) request, error, text);
             case DESCRIBE_QUORUM ->
                 new DescribeQuorumResponseData().setErrorCode(error).setErrorMessage(text);
             case UPDATE_FEATURES ->

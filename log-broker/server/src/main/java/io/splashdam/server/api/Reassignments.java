@@ -5,13 +5,17 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignablePartitionResponse;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignableTopicResponse;
+import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
@@ -35,18 +39,40 @@ record Reassignments(Supplier<ClusterImage> images) implements RequestHandler<Ap
                         : new ListPartitionReassignmentsResponseData().setErrorMessage(null));
     }
 
-    private static ApiMessage altered(AlterPartitionReassignmentsRequestData request, ClusterImage image) {
-        var response = new AlterPartitionReassignmentsResponseData()
-                .setAllowReplicationFactorChange(request.allowReplicationFactorChange())
-                .setErrorMessage(null);
-        for (var topic : request.topics()) {
-            var partitions = topic.partitions().stream()
-                    .map(partition -> altered(topic.name(), partition, image))
-                    .toList();
-            response.responses()
-                    .add(new ReassignableTopicResponse().setName(topic.name()).setPartitions(partitions));
+    /** Repeats the error for each partition, as Kafka does. */
+    static ApiMessage failed(AlterPartitionReassignmentsRequestData request, short error, String text) {
+        return respond(
+                        request,
+                        (topic, wanted) -> new ReassignablePartitionResponse()
+                                .setPartitionIndex(wanted.partitionIndex())
+                                .setErrorCode(error)
+                                .setErrorMessage(null))
+                .setErrorCode(error)
+                .setErrorMessage(text);
+    }
+
+    /** Repeats the requested partitions, as Kafka does. */
+    static ApiMessage failed(ListPartitionReassignmentsRequestData request, short error, String text) {
+        var response =
+                new ListPartitionReassignmentsResponseData().setErrorCode(error).setErrorMessage(text);
+        if (request.topics() != null) {
+            for (var topic : request.topics()) {
+                var partitions = topic.partitionIndexes().stream()
+                        .map(number -> new OngoingPartitionReassignment().setPartitionIndex(number))
+                        .toList();
+                response.topics()
+                        .add(new OngoingTopicReassignment()
+                                .setName(topic.name())
+                                .setPartitions(partitions));
+            }
         }
         return response;
+    }
+
+    private static ApiMessage altered(AlterPartitionReassignmentsRequestData request, ClusterImage image) {
+        return respond(request, (topic, wanted) -> altered(topic, wanted, image))
+                .setAllowReplicationFactorChange(request.allowReplicationFactorChange())
+                .setErrorMessage(null);
     }
 
     private static ReassignablePartitionResponse altered(
@@ -66,5 +92,19 @@ record Reassignments(Supplier<ClusterImage> images) implements RequestHandler<Ap
                 : result.setErrorCode(ErrorCode.INVALID_REPLICA_ASSIGNMENT.code())
                         .setErrorMessage("Broker " + image.nodeId()
                                 + " is a single node, so it has the only replica. Grow it to a cluster first.");
+    }
+
+    private static AlterPartitionReassignmentsResponseData respond(
+            AlterPartitionReassignmentsRequestData request,
+            BiFunction<String, ReassignablePartition, ReassignablePartitionResponse> result) {
+        var response = new AlterPartitionReassignmentsResponseData();
+        for (var topic : request.topics()) {
+            var partitions = topic.partitions().stream()
+                    .map(partition -> result.apply(topic.name(), partition))
+                    .toList();
+            response.responses()
+                    .add(new ReassignableTopicResponse().setName(topic.name()).setPartitions(partitions));
+        }
+        return response;
     }
 }
