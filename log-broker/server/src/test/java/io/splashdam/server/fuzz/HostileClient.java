@@ -53,6 +53,11 @@ public final class HostileClient {
                 sendLargest("nobody", api, Math.max(api.lowestSupportedVersion(), offered.minVersion()));
             }
         }
+        // Only the clients of streams applications are offered these APIs, but any client can call them.
+        if (address.equals(run.bootstrap())) {
+            sendLargest("eve", ApiMessageType.GET_TELEMETRY_SUBSCRIPTIONS, 0);
+            sendLargest("eve", ApiMessageType.PUSH_TELEMETRY, 0);
+        }
     }
 
     private void sendLargest(String user, ApiMessageType api, int version) throws Exception {

@@ -93,6 +93,7 @@ public final class HostileRun implements AutoCloseable {
         Map<String, String> settings = SecurityFixtures.brokerSettings();
         settings.put("sasl.jaas.config", SecurityFixtures.jaas("root", List.of("root", "alice", "eve", "nobody")));
         settings.put("journal.bytes", "8mb");
+        settings.put("console.listener", "127.0.0.1:0");
         settings.put("offsets.topic.num.partitions", "2");
         settings.put("transaction.state.log.num.partitions", "2");
         settings.put("group.initial.rebalance.delay.ms", "0");
