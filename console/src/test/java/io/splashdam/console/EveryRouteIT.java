@@ -2,16 +2,15 @@ package io.splashdam.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.console.Page;
+import io.splashdam.broker.console.Request;
 import io.splashdam.console.http.Json;
+import io.splashdam.server.tls.CertificateAuthority;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
@@ -25,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -33,9 +33,9 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
 
 /** Checks what must hold for all routes, also for those that are added later. */
 @Timeout(180)
@@ -51,6 +51,9 @@ class EveryRouteIT {
 
     private Splashdam splashdam;
     private Api api;
+
+    @TempDir
+    Path directory;
 
     private void start(Map<String, String> settings) {
         splashdam = Splashdam.inMemory(settings);
@@ -162,7 +165,7 @@ class EveryRouteIT {
                     .allSatisfy(route ->
                             assertThat(remote.send(route, MOVES).error(403)).contains("read-only"));
         }
-        var request = new io.splashdam.broker.console.Request(
+        var request = new Request(
                 URI.create("/api/" + RESET),
                 api.headers()::get,
                 InetAddress.getByName("192.0.2.1"),
@@ -225,23 +228,76 @@ class EveryRouteIT {
         assertThat(offset()).isEqualTo(5);
 
         SecurityFixtures.addAcls(splashdam.broker(), "ALLOW alice READ TOPIC secret");
-        assertThat(auditOf(() -> alice.post(RESET, MOVES).json()))
+        assertThat(Audit.of(() -> alice.post(RESET, MOVES).json()))
                 .containsExactly(
-                        "event=offsets.reset group=secret partition=secret-0 from=5 to=0 principal=User:alice address=127.0.0.1 listener=HTTP");
+                        "event=offsets.reset group=secret partition=secret-0 from=5 to=0 principal=User:alice");
     }
 
-    private static List<String> auditOf(Runnable action) {
-        Logger audit = (Logger) LoggerFactory.getLogger("io.splashdam.audit");
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.start();
-        audit.setLevel(Level.INFO);
-        audit.addAppender(lines);
-        try {
-            action.run();
-            return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
-        } finally {
-            audit.detachAppender(lines);
-            audit.setLevel(null);
+    /** Such a broker has no passwords, so nobody can use its console. */
+    @ParameterizedTest
+    @CsvSource({"SSL, required", "SASL_SSL, none"})
+    void aBrokerWithOnlyCertificatesOrTokensServesNobody(String protocol, String clientCertificate) throws Exception {
+        start(Map.of());
+        List<String> routes = routes(api);
+        stop();
+        startWithTls(protocol, clientCertificate);
+        for (String route : routes) {
+            api.send(route, MOVES).error(401);
         }
+        api.as("ANONYMOUS", "guess").post(RESET, MOVES).error(401);
+        assertThat(fromAnotherMachine("groups", true).status()).isEqualTo(401);
+        assertThat(offset()).isEqualTo(5);
+    }
+
+    @Test
+    void aBrokerWithTlsSendsNothingToOtherMachinesWithoutIt() throws Exception {
+        startWithTls("SSL", "none");
+        assertThat(fromAnotherMachine("groups", false).body())
+                .contains("https://")
+                .doesNotContain(NAME);
+        assertThat(fromAnotherMachine("groups", true).body()).contains(NAME);
+    }
+
+    private Page fromAnotherMachine(String path, boolean isTls) throws IOException {
+        return splashdam
+                .broker()
+                .site()
+                .webConsole()
+                .at(new Request(
+                        URI.create("/api/" + path),
+                        api.headers()::get,
+                        InetAddress.getByName("192.0.2.1"),
+                        isTls,
+                        null));
+    }
+
+    private void startWithTls(String protocol, String clientCertificate) throws Exception {
+        var identity = CertificateAuthority.create(
+                        "CN=node", Instant.EPOCH, Instant.now().plusSeconds(100_000_000))
+                .identity();
+        String keys = "{'keys': [{'kty': 'RSA', 'e': 'AQAB', 'n': '" + "x".repeat(344) + "'}]}";
+        start(Map.of(
+                "listeners",
+                protocol + "://127.0.0.1:0",
+                "ssl.client.auth",
+                clientCertificate,
+                "ssl.keystore.type",
+                "PEM",
+                "ssl.keystore.location",
+                Files.writeString(directory.resolve("node.pem"), identity.pem()).toString(),
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.certificates",
+                identity.certificatesPem(),
+                "sasl.enabled.mechanisms",
+                "OAUTHBEARER",
+                "sasl.oauthbearer.jwks.endpoint.url",
+                Files.writeString(directory.resolve("keys"), keys.replace('\'', '"'))
+                        .toUri()
+                        .toString(),
+                "sasl.oauthbearer.expected.issuer",
+                "issuer",
+                "sasl.oauthbearer.expected.audience",
+                "brokers"));
     }
 }

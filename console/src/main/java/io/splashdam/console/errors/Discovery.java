@@ -12,15 +12,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds dead letter topics: those that applications and connectors name, and those whose last records have error headers. */
+/** Finds the topics whose last records have error headers. A report that names one is only a hint, because any client can send it. */
 final class Discovery {
     /** Enough to get past transaction markers. */
     private static final int PROBED_OFFSETS = 16;
@@ -59,13 +59,14 @@ final class Discovery {
     List<TopicState> update(Snapshot snapshot, BooleanSupplier hasTime) {
         found.removeIf(id -> snapshot.image().topic(id) == null);
         probes.keySet().removeIf(id -> snapshot.image().topic(id) == null);
-        named(snapshot).map(snapshot.image()::topic).filter(Objects::nonNull).forEach(topic -> found.add(topic.id()));
+        Set<String> named = named(snapshot).collect(Collectors.toSet());
         Deque<TopicState> due = new ArrayDeque<>();
         for (TopicState topic : snapshot.topics().values()) {
-            if (!isDue(topic, snapshot.timeMs())) {
+            if (!isDue(topic, named.contains(topic.name()), snapshot.timeMs())) {
                 continue;
             }
-            if (LIKELY_NAME.matcher(topic.name()).find()) {
+            if (named.contains(topic.name())
+                    || LIKELY_NAME.matcher(topic.name()).find()) {
                 due.addFirst(topic);
             } else {
                 due.addLast(topic);
@@ -91,10 +92,10 @@ final class Discovery {
                         .map(connector -> connector.report().deadLetterTopic()));
     }
 
-    private boolean isDue(TopicState topic, long nowMs) {
+    private boolean isDue(TopicState topic, boolean isNamed, long nowMs) {
         Probe last = probes.get(topic.image().id());
-        boolean isOutdated =
-                last == null || (Math.abs(nowMs - last.timeMs()) >= last.pauseMs() && last.version() != version(topic));
+        boolean isOutdated = last == null
+                || ((isNamed || Math.abs(nowMs - last.timeMs()) >= last.pauseMs()) && last.version() != version(topic));
         return isOutdated && !found.contains(topic.image().id()) && topic.offsets() > 0 && !topic.isInternal();
     }
 

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 /** Holds the open dead letters of one topic, without their content. Each record is read once. */
 final class LetterIndex {
     /** Further messages are not distinguished. At twice this number, the topic is not read any further. */
-    private static final int MAX_CAUSES = 50;
+    static final int MAX_CAUSES = 50;
 
     private final Ledger ledger;
     private final ArrayList<Letter> letters = new ArrayList<>();

@@ -4,6 +4,7 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.console.messages.Content;
 import io.splashdam.console.messages.NewRecord;
+import io.splashdam.console.read.Outcome;
 import io.splashdam.console.read.Readers;
 import io.splashdam.console.read.TopicReader;
 import java.util.Arrays;
@@ -35,6 +36,8 @@ final class Replay {
     private int unverified;
     private long bytes;
     private @Nullable Position next;
+
+    private record Original(NewRecord record, Outcome outcome) {}
 
     Replay(Broker broker, Readers readers, TopicImage topic, TopicImage target, Selection selection) {
         this.broker = broker;
@@ -74,12 +77,21 @@ final class Replay {
         if (letter.originalPartition() >= target.partitions()) {
             return refuse("The original partition does not exist.");
         }
-        NewRecord dead =
-                find(letters, letter.position().partition(), letter.position().offset());
+        NewRecord dead = letters.find(
+                letter.position().partition(),
+                letter.position().offset(),
+                (record, outcome) -> NewRecord.copyOf(record));
         if (dead == null) {
             return refuse("The dead letter has been deleted.");
         }
-        NewRecord original = find(originals, letter.originalPartition(), letter.originalOffset());
+        Original found = originals.find(
+                letter.originalPartition(),
+                letter.originalOffset(),
+                (record, outcome) -> new Original(NewRecord.copyOf(record), outcome));
+        if (found != null && found.outcome().isUncommitted()) {
+            return refuse("The transaction of the original message was aborted or is still open.");
+        }
+        NewRecord original = found == null ? null : found.record();
         if (original == null && !Boolean.TRUE.equals(selection.unverified())) {
             unverified++;
             return null;
@@ -97,10 +109,6 @@ final class Replay {
                 original == null ? Failure.withoutOwn(dead.headers()) : original.headers());
         String obstacle = record.obstacle(broker.client(), target, letter.originalPartition());
         return obstacle == null ? record : refuse(obstacle);
-    }
-
-    private static @Nullable NewRecord find(TopicReader reader, int partition, long offset) {
-        return reader.find(partition, offset, (record, outcome) -> NewRecord.copyOf(record));
     }
 
     private static boolean hasSameContent(NewRecord a, NewRecord b) {

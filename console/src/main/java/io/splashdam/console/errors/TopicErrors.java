@@ -45,7 +45,11 @@ record TopicErrors(
         Group largest =
                 groups.stream().max(Comparator.comparingInt(Group::count)).orElseThrow();
         String how = groups.size() > 1
-                ? " with " + groups.size() + " different errors, most often"
+                ? " with "
+                        + (groups.size() > LetterIndex.MAX_CAUSES
+                                ? "more than " + LetterIndex.MAX_CAUSES
+                                : groups.size())
+                        + " different errors, most often"
                 : count > 1 ? " with the same error" : "";
         String text = (unexamined > 0 ? "At least " : "") + Words.count(count, "record") + " failed" + how + ": "
                 + largest.cause().summary();
@@ -54,13 +58,14 @@ record TopicErrors(
         return Finding.bad(subject, "records.failed", text).withCount(count);
     }
 
-    /** Returns the groups in the order of their first letters, which new letters do not change. */
+    /** Returns the large groups first. Only the magnitude counts, so that new letters rarely change the order. */
     static List<Group> group(List<Letter> letters) {
         Map<Cause, List<Letter>> byCause = new LinkedHashMap<>();
         letters.forEach(letter -> byCause.computeIfAbsent(letter.cause(), cause -> new ArrayList<>())
                 .add(letter));
         return byCause.entrySet().stream()
                 .map(each -> Group.of(each.getKey(), each.getValue()))
+                .sorted(Comparator.comparingInt(group -> -(int) Math.log10(group.count())))
                 .toList();
     }
 }

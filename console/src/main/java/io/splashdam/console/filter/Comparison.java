@@ -35,6 +35,7 @@ final class Comparison {
     private final BytesPredicate text;
     private final BytesPredicate hex;
     private final boolean acceptsNull;
+    private final boolean isInteger;
     private final StringBuilder number = new StringBuilder();
     private final byte[] digits = new byte[MAX_NUMBER_CHARS];
 
@@ -43,6 +44,7 @@ final class Comparison {
         this.operator = operator;
         this.unescaper = unescaper;
         acceptsNull = operator == Operator.EQUAL && !isQuoted && literal.equals("null");
+        isInteger = literal.matches("-?\\d+");
         byte[] binary = Format.HEX.parse(literal);
         if (operator == Operator.CONTAINS) {
             text = orEscaped(Substring.ignoringCase(literal), MAX_ESCAPE_LEVELS);
@@ -91,7 +93,7 @@ final class Comparison {
         };
     }
 
-    /** Tests a whole key, value or header as it is displayed. The size of null is -1. */
+    /** Tests a whole key, value or header as it is displayed, and as what a wrong guess may have hidden. The size of null is -1. */
     boolean accepts(Format format, byte[] bytes, int from, int size) {
         int to = from + size;
         if (size < 0) {
@@ -102,9 +104,17 @@ final class Comparison {
         }
         Format binary = format.numberFormat(bytes, from, to);
         if (binary != null) {
-            number.setLength(0);
-            return acceptsDigits(binary.appendNumber(bytes, from, to, number))
-                    || (operator == Operator.CONTAINS && text.test(bytes, from, to));
+            return acceptsBinary(binary, bytes, from, to)
+                    || (operator == Operator.CONTAINS && text.test(bytes, from, to))
+                    || (operator == Operator.EQUAL && format == Format.AUTO && hex.test(bytes, from, to));
+        }
+        // A large integer cannot be told from other bytes, and may even look like text.
+        if (isInteger
+                && format == Format.AUTO
+                && (size == Integer.BYTES || size == Long.BYTES)
+                && (operator == Operator.EQUAL || !Format.isText(bytes, from, to))
+                && acceptsBinary(Format.LONG, bytes, from, to)) {
+            return true;
         }
         boolean isString = JsonSyntax.stringEnd(bytes, from, to) == to;
         if (isOrdering()) {
@@ -116,6 +126,11 @@ final class Comparison {
                         && format != Format.TEXT
                         && hex.test(bytes, from, to)
                         && !Format.isText(bytes, from, to));
+    }
+
+    private boolean acceptsBinary(Format format, byte[] bytes, int from, int to) {
+        number.setLength(0);
+        return acceptsDigits(format.appendNumber(bytes, from, to, number));
     }
 
     private boolean isOrdering() {

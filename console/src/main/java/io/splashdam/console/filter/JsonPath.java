@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Selects values within valid JSON. An array without an index stands for each of its elements. */
@@ -18,10 +19,12 @@ final class JsonPath {
 
     private final List<Step> steps;
     private final Unescaper unescaper;
+    private final IntConsumer onScan;
 
-    JsonPath(List<Step> steps, Unescaper unescaper) {
+    JsonPath(List<Step> steps, Unescaper unescaper, IntConsumer onScan) {
         this.steps = steps;
         this.unescaper = unescaper;
+        this.onScan = onScan;
     }
 
     boolean anyMatch(byte[] bytes, int from, int to, BytesPredicate predicate) {
@@ -29,6 +32,7 @@ final class JsonPath {
     }
 
     private boolean inValue(byte[] bytes, int from, int to, int step, BytesPredicate predicate) {
+        onScan.accept(to - from);
         if (step == steps.size() && predicate.test(bytes, from, to)) {
             return true;
         }

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives the conditions of a filter access to the current record. */
 final class MessageView {
+    /** Limits a request to some seconds. Each condition scans a nested value once for each level around it. */
+    private static final long MAX_SCANNED_BYTES = 1L << 30;
+
     final Part key;
     final Part value;
     int partition;
@@ -13,6 +16,7 @@ final class MessageView {
 
     private byte[] bytes = {};
     private int position;
+    private long scannedBytes;
 
     /** Represents the key or the value. */
     final class Part {
@@ -55,6 +59,15 @@ final class MessageView {
     MessageView(Format keyFormat, Format valueFormat) {
         key = new Part(keyFormat);
         value = new Part(valueFormat);
+    }
+
+    /** Counts the work on JSON, and throws an {@link IllegalArgumentException} if it is too much. */
+    void onScan(int sizeBytes) {
+        scannedBytes += sizeBytes;
+        if (scannedBytes > MAX_SCANNED_BYTES) {
+            throw new IllegalArgumentException("The message at offset " + offset
+                    + " is too large or too deeply nested for so many fields; use fewer, or search for text.");
+        }
     }
 
     void wrap(int number, RecordView record) {

@@ -63,7 +63,7 @@ final class Parser {
         if (tokens.hasMore()) {
             throw tokens.error("a column such as customer.name");
         }
-        return new JsonPath(steps, unescaper);
+        return new JsonPath(steps, unescaper, message::onScan);
     }
 
     private BooleanSupplier any(int depth) {
@@ -143,7 +143,7 @@ final class Parser {
         if (steps.isEmpty()) {
             return () -> part.matches(comparison);
         }
-        var path = new JsonPath(steps, unescaper);
+        var path = new JsonPath(steps, unescaper, message::onScan);
         BytesPredicate accepted = comparison::acceptsJson;
         return () -> part.hasField(path, accepted)
                 || (comparison.acceptsNull() && !part.hasField(path, (bytes, from, to) -> true));

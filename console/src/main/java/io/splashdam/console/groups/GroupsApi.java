@@ -44,6 +44,9 @@ public final class GroupsApi {
             long lag,
             long lagMs,
             double growth,
+            long deleted,
+            boolean mayBeOlder,
+            boolean isBlocked,
             long unknownPartitions,
             boolean needsAttention) {}
 
@@ -124,7 +127,7 @@ public final class GroupsApi {
         all.forEach(member -> member.assignment().forEach(partition -> owners.put(partition, member.clientId())));
         Listing<PartitionRow> partitions = Listing.of(
                         call,
-                        partitions(group),
+                        group.partitions(),
                         Progress::topic,
                         Map.of("lag", each -> (double) each.lag(), "lagMs", each -> (double) each.lagMs()))
                 .map(each -> new PartitionRow(each, owners.getOrDefault(each.topic() + "-" + each.partition(), "")));
@@ -159,13 +162,12 @@ public final class GroupsApi {
                 group.lag(),
                 group.lagMs(),
                 group.growth(),
-                partitions(group).filter(each -> each.highWatermark() < 0).count(),
+                group.deleted(),
+                group.partitions().anyMatch(Progress::mayBeOlder),
+                group.isBlocked(),
+                group.partitions().filter(each -> each.highWatermark() < 0).count(),
                 monitor.findings().stream()
                         .anyMatch(finding -> finding.subject().equals(subject)));
-    }
-
-    static Stream<Progress> partitions(GroupState group) {
-        return group.readings().stream().flatMap(reading -> reading.partitions().stream());
     }
 
     private GroupState currentGroup(Call call) {

@@ -2,6 +2,7 @@ package io.splashdam.console.groups;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.coordinator.assignor.Assignment;
 import io.splashdam.broker.coordinator.group.GroupAdmin;
 import io.splashdam.broker.coordinator.group.GroupDescription;
@@ -12,8 +13,10 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
@@ -40,13 +43,14 @@ record Members(List<Member> all) {
                 only(admin.describeStreamsGroups(ids)).members().stream().map(each -> member(each.member()));
             default -> {
                 GroupDescription group = only(admin.describeGroups(ids));
+                Set<String> taken = new HashSet<>();
                 yield group.members().stream()
                         .map(each -> new Member(
                                 each.memberId(),
                                 each.clientId(),
                                 each.clientHost(),
                                 group.protocolType().equals("consumer")
-                                        ? partitions(ByteBuffer.wrap(each.assignment()))
+                                        ? partitions(broker.image(), ByteBuffer.wrap(each.assignment()), taken)
                                         : List.of()));
             }
         };
@@ -76,16 +80,26 @@ record Members(List<Member> all) {
                 .toList();
     }
 
-    /** Reads the beginning of a ConsumerProtocolAssignment, which is the same in all versions. A client has written it. */
-    private static List<String> partitions(ByteBuffer assignment) {
+    /**
+     * Reads the beginning of a ConsumerProtocolAssignment, which is the same in all versions. A client has written it, so
+     * only partitions that exist and are not {@code taken} by another member get any memory.
+     */
+    static List<String> partitions(ClusterImage image, ByteBuffer assignment, Set<String> taken) {
         List<String> partitions = new ArrayList<>();
         try {
             assignment.getShort();
             for (int topics = assignment.getInt(); topics > 0; topics--) {
                 byte[] name = new byte[assignment.getShort() & 0xff];
                 assignment.get(name);
-                for (int count = assignment.getInt(); count > 0 && partitions.size() < Short.MAX_VALUE; count--) {
-                    partitions.add(new String(name, StandardCharsets.UTF_8) + "-" + assignment.getInt());
+                TopicImage topic = image.topic(new String(name, StandardCharsets.UTF_8));
+                for (int count = assignment.getInt(); count > 0; count--) {
+                    int number = assignment.getInt();
+                    if (topic != null
+                            && number >= 0
+                            && number < topic.partitions()
+                            && taken.add(topic.name() + "-" + number)) {
+                        partitions.add(topic.name() + "-" + number);
+                    }
                 }
             }
             return partitions;

@@ -53,7 +53,7 @@ record OffsetReset(LocalClient client, Monitor monitor) {
                     "to=time requires timeMs in milliseconds since 1970, and the other targets have none.");
         }
         Snapshot snapshot = monitor.snapshot();
-        List<Move> moves = GroupsApi.partitions(group)
+        List<Move> moves = group.partitions()
                 .filter(each -> target.topic() == null
                         ? !each.topic().endsWith(TopicState.REPARTITION)
                         : each.topic().equals(target.topic()))
@@ -144,7 +144,7 @@ record OffsetReset(LocalClient client, Monitor monitor) {
     }
 
     private static Map<TopicPartition, Long> checked(Snapshot snapshot, GroupState group, List<Move> moves) {
-        Map<TopicPartition, Long> committed = GroupsApi.partitions(group)
+        Map<TopicPartition, Long> committed = group.partitions()
                 .collect(
                         Collectors.toMap(each -> new TopicPartition(each.topic(), each.partition()), Progress::offset));
         Map<TopicPartition, Long> offsets = new HashMap<>();

@@ -69,16 +69,16 @@ public final class Gate {
         if (request.body() != null && header(request, HEADER).isEmpty()) {
             throw Refusal.forbidden("A POST request requires the header " + HEADER + ", with any value.");
         }
+        boolean isPrivate = request.isTls() || request.peer().isLoopbackAddress();
+        if (!isPrivate && broker != null && broker.authentication().hasTls()) {
+            throw Refusal.forbidden("The broker uses TLS, so other machines must open its console with https://.");
+        }
         boolean isLocal = request.peer().isLoopbackAddress()
                 && (literal == null
                         ? host.equalsIgnoreCase("localhost")
                         : literal.isLoopbackAddress() || literal.isAnyLocalAddress())
                 && PROXY_HEADERS.stream().allMatch(name -> header(request, name).isEmpty());
-        return new User(
-                logIn(request),
-                audit,
-                isLocal,
-                request.isTls() || request.peer().isLoopbackAddress());
+        return new User(logIn(request), audit, isLocal, isPrivate);
     }
 
     private Permissions logIn(Request request) {

@@ -47,16 +47,18 @@ public final class MessagesApi {
         TopicImage topic = readers.topic(call.user(), AclOperation.READ, call.path("topic"));
         SearchRequest request = call.body(SearchRequest.class);
         request.check(topic);
-        return readers.with(topic, reader -> {
-            var rows = new Rows(request);
-            var search = new Search(topic, reader, request.query());
-            String after =
-                    SearchRequest.orRefuse(() -> select(search, topic, request)).orElse(null);
-            List<Search.Match> matches = request.positions() != null
-                    ? request.positions()
-                    : search.run(request.maxMatches(), Readers.timer(SLICE_MS));
-            return new Found(rows.read(reader, matches, search::report), rows.columns(), search.progress(), after);
-        });
+        return readers.with(
+                topic,
+                reader -> SearchRequest.orRefuse(() -> {
+                    var rows = new Rows(request);
+                    var search = new Search(topic, reader, request.query());
+                    String after = select(search, topic, request).orElse(null);
+                    List<Search.Match> matches = request.positions() != null
+                            ? request.positions()
+                            : search.run(request.maxMatches(), Readers.timer(SLICE_MS));
+                    return new Found(
+                            rows.read(reader, matches, search::report), rows.columns(), search.progress(), after);
+                }));
     }
 
     /** Returns the position of a live tail. */
@@ -87,8 +89,7 @@ public final class MessagesApi {
                 (record, outcome) -> Message.of(partition, record, outcome, keyFormat, valueFormat));
         List<Reader> groups = monitor.snapshot().groups().values().stream()
                 .filter(group -> call.user().allows(Permission.ofGroup(group.id())))
-                .flatMap(group -> group.readings().stream()
-                        .flatMap(reading -> reading.partitions().stream())
+                .flatMap(group -> group.partitions()
                         .filter(each -> each.topic().equals(topic.name()) && each.partition() == partition)
                         .map(each -> new Reader(group.id(), Math.max(0, offset + 1 - each.offset()))))
                 .toList();

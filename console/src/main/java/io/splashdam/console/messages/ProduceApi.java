@@ -85,15 +85,13 @@ public final class ProduceApi {
         if (!broker.image().partition(topic, partition).isOnline()) {
             throw Refusal.unavailable("Partition " + partition + " of " + topic.name() + " is offline.");
         }
-        // An append that completes after the request has timed out is audited too.
-        CompletableFuture<Written> written = broker.client()
+        // An append that has failed or takes too long may still take effect, so it is audited too.
+        CompletableFuture<Long> appended = broker.client()
                 .appendAsync(topic.name(), partition, record.toBatch())
-                .thenApplyAsync(offset -> {
-                    user.audit(event.with("partition", topic.name() + "-" + partition)
-                            .with("offset", offset));
-                    return new Written(topic.name(), partition, offset);
-                });
-        return Waiting.resultOf(written, "The leader");
+                .whenCompleteAsync(
+                        (offset, failure) -> user.audit(event.with("partition", topic.name() + "-" + partition)
+                                .with("offset", failure == null ? offset : "unknown")));
+        return new Written(topic.name(), partition, Waiting.resultOf(appended, "The leader"));
     }
 
     /** Chooses a partition as Kafka's producer does. */

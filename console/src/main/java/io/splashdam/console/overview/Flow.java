@@ -151,7 +151,9 @@ record Flow(int height, List<Box> boxes, List<Link> links, int omittedLinks) {
                         .anyMatch(each -> (clientId.contains(each.id()) || clientId.contains("-StreamThread-"))
                                 && each.steps().all().stream()
                                         .anyMatch(step -> step.topic().equals(topic) && !step.isInput()))
-                || snapshot.connectors().values().stream().anyMatch(each -> clientId.contains(each.id()));
+                || snapshot.connectors().values().stream()
+                        .anyMatch(each -> clientId.contains(
+                                each.report().pipeline() + "-" + each.report().name()));
     }
 
     private static boolean isShown(Snapshot snapshot, String name) {

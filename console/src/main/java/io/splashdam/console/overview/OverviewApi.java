@@ -69,7 +69,7 @@ public final class OverviewApi {
 
     /** Adds the routes. */
     public void addTo(Routes routes) {
-        routes.get("status", call -> status(monitor.snapshot(), call.user()));
+        routes.get("status", call -> status(monitor.earlierSnapshot(), call.user()));
         routes.get("overview", call -> overview(monitor.snapshot(), call.user()));
         routes.get(
                 "changes",

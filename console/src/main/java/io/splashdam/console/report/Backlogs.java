@@ -4,6 +4,8 @@ import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.MalformedBatchException;
+import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.console.http.Waiting;
 import io.splashdam.console.report.NodeReport.Position;
 import java.nio.ByteBuffer;
@@ -18,6 +20,7 @@ import java.util.concurrent.Executor;
 /** Reads the first batches behind committed offsets. Used by one thread at a time. */
 public final class Backlogs {
     private static final int MAX_BYTES = 64 << 10;
+    private static final int MAX_DECOMPRESSED_BYTES = 4 << 20;
     private static final long WAIT_MS = 300;
 
     private final LocalClient client;
@@ -63,10 +66,23 @@ public final class Backlogs {
         for (int at = batches.position(); at < batches.limit(); at += batch.sizeBytes()) {
             if (batch.wrap(batches, at).count() > 0 && records == 0) {
                 firstOffset = Math.max(from, batch.baseOffset());
-                timestampMs = batch.maxTimestamp();
+                timestampMs = timestampMs(batch, firstOffset);
             }
             records += Math.min(batch.count(), batch.nextOffset() - from);
         }
         return new Backlog(firstOffset, timestampMs, records, nextOffset);
+    }
+
+    private static long timestampMs(BatchView batch, long offset) {
+        try {
+            for (RecordCursor cursor = new RecordCursor(MAX_DECOMPRESSED_BYTES).open(batch); cursor.next(); ) {
+                if (cursor.record().offset() >= offset) {
+                    return cursor.record().timestampMs();
+                }
+            }
+        } catch (MalformedBatchException tooLarge) {
+            // The newest timestamp of the batch does not overstate the lag.
+        }
+        return batch.maxTimestamp();
     }
 }

@@ -54,8 +54,12 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                         .map(each -> new Producer(
                                 each.getKey().clientId(), each.getKey().topic(), each.getValue()))
                         .toList(),
-                site.instanceReports(),
-                site.connectorReports(),
+                site.instanceReports().stream()
+                        .filter(each -> Room.fits(each.application()))
+                        .toList(),
+                site.connectorReports().stream()
+                        .filter(each -> Room.fits(each.pipeline() + each.name()))
+                        .toList(),
                 room.omitted());
     }
 

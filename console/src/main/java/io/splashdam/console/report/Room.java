@@ -22,9 +22,14 @@ final class Room {
                 / (membership == null ? 1 : Math.max(1, membership.brokers().size()));
     }
 
+    /** Returns false for an id that is too long to be kept in the history and the changes. */
+    static boolean fits(String id) {
+        return id.length() <= MAX_ID_CHARS;
+    }
+
     /** Returns true if a group or transaction with this many partitions fits. */
     boolean take(String id, int partitions) {
-        boolean fits = id.length() <= MAX_ID_CHARS && partitions < freeItems;
+        boolean fits = fits(id) && partitions < freeItems;
         freeItems -= fits ? 1 + partitions : 0;
         omitted += fits ? 0 : 1;
         return fits;

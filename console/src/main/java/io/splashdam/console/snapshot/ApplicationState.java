@@ -17,9 +17,18 @@ import java.util.stream.Stream;
  * @param growth the change of the lag per second
  */
 public record ApplicationState(
-        String id, List<Instance> instances, Steps steps, Map<String, Load> loads, List<Input> inputs, double growth) {
+        String id,
+        List<Instance> instances,
+        Steps steps,
+        Map<String, Load> loads,
+        List<Input> inputs,
+        Map<String, Long> lagMsByTopic,
+        double growth) {
     /** The setting that names the dead letter topic. */
     public static final String DEAD_LETTER_TOPIC = "errors.dead.letter.queue.topic.name";
+
+    /** The cause under which an operator counts its dead letters as dropped. */
+    public static final String DEAD_LETTER_CAUSE = "dead_letter";
 
     private static final double BOTTLENECK_THREADS = 0.5;
     private static final long BOTTLENECK_LAG_MS = 500;
@@ -84,11 +93,7 @@ public record ApplicationState(
 
     /** Returns the lag in a topic, or 0 for another step. */
     public long lagMs(Step step) {
-        return inputs.stream()
-                .filter(input -> input.topic().equals(step.topic()))
-                .mapToLong(Input::lagMs)
-                .max()
-                .orElse(0);
+        return lagMsByTopic.getOrDefault(step.topic(), 0L);
     }
 
     /** Returns the step that is stuck, or that takes most of the time while records are waiting. */
@@ -97,7 +102,8 @@ public record ApplicationState(
                 .filter(step -> !load(step).stuck().isEmpty())
                 .findFirst()
                 .or(() -> steps.all().stream()
-                        .filter(step -> load(step).busyThreads() >= BOTTLENECK_THREADS && lagMs() >= BOTTLENECK_LAG_MS)
-                        .max(Comparator.comparingDouble(step -> load(step).busyThreads())));
+                        .filter(step -> load(step).busyThreads() >= BOTTLENECK_THREADS)
+                        .max(Comparator.comparingDouble(step -> load(step).busyThreads()))
+                        .filter(step -> lagMs() >= BOTTLENECK_LAG_MS));
     }
 }

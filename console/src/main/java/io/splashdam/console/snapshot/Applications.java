@@ -9,21 +9,27 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Adds up the reports of the instances of each application. Used by one thread at a time. */
 final class Applications {
+    /** The counters of a source with many topics are only shown at the first ones. */
+    private static final int MAX_TOPICS_WITH_COUNTERS = 20;
+
     private final Rates rates;
     private Map<String, ApplicationState> last = Map.of();
+
+    /** Holds the counters of a node in one instance. */
+    private record Counters(InstanceReport report, InstanceReport.Operator operator) {}
 
     Applications(Rates rates) {
         this.rates = rates;
     }
 
-    Map<String, ApplicationState> observe(
-            Map<Integer, NodeReport> reports, Map<String, TopicState> topics, Map<String, GroupState> groups) {
+    Map<String, ApplicationState> observe(Map<Integer, NodeReport> reports, Map<String, GroupState> groups) {
         Map<String, Map<String, Instance>> instances = new HashMap<>();
         Map<String, InstanceReport> described = new HashMap<>();
         reports.forEach((node, report) -> {
@@ -31,7 +37,7 @@ final class Applications {
                 instances
                         .computeIfAbsent(each.application(), absent -> new TreeMap<>())
                         .merge(
-                                each.instance(),
+                                each.instance() + (each.countsOneThread() ? " thread" : " instance"),
                                 new Instance(node, each),
                                 (known, next) -> each.timeMs() > known.report().timeMs() ? next : known);
                 if (!each.countsOneThread()) {
@@ -46,16 +52,14 @@ final class Applications {
         described.forEach((id, report) -> all.put(
                 id,
                 application(
-                        report, List.copyOf(instances.getOrDefault(id, Map.of()).values()), topics, groups.get(id))));
+                        report, List.copyOf(instances.getOrDefault(id, Map.of()).values()), groups.get(id))));
         last = all;
         return all;
     }
 
     private ApplicationState application(
-            InstanceReport described,
-            List<Instance> reporters,
-            Map<String, TopicState> topics,
-            @Nullable GroupState group) {
+            InstanceReport described, List<Instance> reporters, @Nullable GroupState group) {
+
         String id = described.application();
         ApplicationState before = last.get(id);
         Steps steps = before != null && before.steps().topology().equals(described.topology())
@@ -68,20 +72,7 @@ final class Applications {
         List<Instance> instances = reporters.stream()
                 .filter(each -> !each.report().countsOneThread())
                 .toList();
-        // The counters of only some threads of Kafka Streams would give rates that are too low.
-        boolean isComplete = reporters.size() - instances.size()
-                == instances.stream().mapToInt(each -> each.report().threads()).sum();
-        Map<Integer, Long> threads = threadsBySubTopology(instances);
-        Map<String, Load> loads = new HashMap<>();
-        for (Step step : steps.all()) {
-            loads.put(
-                    step.id(),
-                    load(
-                            step,
-                            isComplete ? reporters : instances,
-                            threads.getOrDefault(step.subTopology(), 0L),
-                            rateInLog(step, topics, readings)));
-        }
+        Set<String> topics = steps.all().stream().map(Step::topic).collect(Collectors.toSet());
         List<Input> inputs = new ArrayList<>();
         double growth = 0;
         for (Instance instance : instances) {
@@ -95,14 +86,49 @@ final class Applications {
         if (inputs.isEmpty()) {
             for (GroupState.Reading reading : readings) {
                 // A group keeps the offsets of topics that an earlier topology has read.
-                if (loads.containsKey(Step.idOfTopic(reading.topic())) || loads.isEmpty()) {
+                if (topics.contains(reading.topic()) || topics.isEmpty()) {
                     reading.partitions()
                             .forEach(at -> inputs.add(new Input(at.topic(), at.partition(), at.lag(), at.lagMs())));
                     growth += reading.growth();
                 }
             }
         }
-        return new ApplicationState(id, instances, steps, loads, inputs, growth);
+        return new ApplicationState(
+                id,
+                instances,
+                steps,
+                loads(steps, reporters, instances, readings),
+                inputs,
+                inputs.stream().collect(Collectors.toMap(Input::topic, Input::lagMs, Math::max)),
+                growth);
+    }
+
+    /** The rate of a topic is not used, because a client can name any topic, and others may write to it too. */
+    private Map<String, Load> loads(
+            Steps steps, List<Instance> reporters, List<Instance> instances, List<GroupState.Reading> readings) {
+        // The counters of only some threads of Kafka Streams would give rates that are too low.
+        boolean isComplete = reporters.size() - instances.size()
+                == instances.stream().mapToInt(each -> each.report().threads()).sum();
+        Map<String, List<Counters>> counters = new HashMap<>();
+        for (Instance each : isComplete ? reporters : instances) {
+            each.report()
+                    .operators()
+                    .forEach((node, operator) -> counters.computeIfAbsent(node, absent -> new ArrayList<>())
+                            .add(new Counters(each.report(), operator)));
+        }
+        Map<String, Double> committed =
+                readings.stream().collect(Collectors.toMap(GroupState.Reading::topic, GroupState.Reading::rate));
+        Map<Integer, Long> threads = threadsBySubTopology(instances);
+        Map<String, Load> loads = new HashMap<>();
+        for (Step step : steps.all()) {
+            double uncounted = step.method().equals(Step.DEAD_LETTERS)
+                    ? instances.stream()
+                            .mapToDouble(each -> deadLetterRate(each.report()))
+                            .sum()
+                    : committed.getOrDefault(step.topic(), Double.NaN);
+            loads.put(step.id(), load(step, counters, threads.getOrDefault(step.subTopology(), 0L), uncounted));
+        }
+        return loads;
     }
 
     /** Returns how many threads can run each sub-topology at the same time. */
@@ -117,30 +143,26 @@ final class Applications {
         return threads;
     }
 
-    /** Returns the rate of a topic as the brokers see it, for a step that the instances do not count. */
-    private static double rateInLog(Step step, Map<String, TopicState> topics, List<GroupState.Reading> readings) {
-        for (GroupState.Reading reading : readings) {
-            if (reading.topic().equals(step.topic())) {
-                return reading.rate();
-            }
-        }
-        TopicState topic = topics.get(step.topic());
-        return topic == null ? Double.NaN : topic.rate();
+    private double deadLetterRate(InstanceReport report) {
+        long letters = report.operators().values().stream()
+                .mapToLong(each -> each.dropped().getOrDefault(ApplicationState.DEAD_LETTER_CAUSE, 0L))
+                .sum();
+        return rates.ofCounter(List.of("letters", report.application(), report.instance()), report.timeMs(), letters);
     }
 
-    private Load load(Step step, List<Instance> instances, long threads, double rateInLog) {
+    /** {@code uncounted} is the rate of a step whose records the instances do not count. */
+    private Load load(Step step, Map<String, List<Counters>> counters, long threads, double uncounted) {
         List<InstanceReport.Operator> operators = new ArrayList<>();
         double rate = Double.NaN;
         double busyThreads = Double.NaN;
-
-        for (Instance instance : instances) {
-            InstanceReport report = instance.report();
-
-            for (InstanceReport.Node node : step.nodes()) {
-                InstanceReport.Operator operator = report.operators().get(node.name());
-                if (operator == null) {
-                    continue;
-                }
+        for (InstanceReport.Node node : step.nodes()) {
+            if (node.topics().size() > MAX_TOPICS_WITH_COUNTERS
+                    && !node.topics().subList(0, MAX_TOPICS_WITH_COUNTERS).contains(step.topic())) {
+                continue;
+            }
+            for (Counters each : counters.getOrDefault(node.name(), List.of())) {
+                InstanceReport report = each.report();
+                InstanceReport.Operator operator = each.operator();
                 operators.add(operator);
                 List<?> key = List.of(report.application(), report.instance(), node.name());
                 if (operator.records() >= 0 && step.entries().contains(node.name())) {
@@ -154,7 +176,7 @@ final class Applications {
             }
         }
         return new Load(
-                Double.isNaN(rate) ? rateInLog : rate,
+                Double.isNaN(rate) ? uncounted : rate,
                 busyThreads,
                 Math.min(1, busyThreads / Math.max(1, threads)),
                 operators);

@@ -5,8 +5,9 @@ import io.splashdam.broker.console.InstanceReport;
 
 /** Describes a connector by the report of the process that runs it. {@code growth} is the change of its lag per second. */
 public record ConnectorState(ConnectorReport report, double rate, double growth) {
+    /** With a hyphen, the connector b-c of the pipeline a would replace the connector c of a-b. */
     static String idOf(ConnectorReport report) {
-        return report.pipeline() + "-" + report.name();
+        return report.pipeline() + ":" + report.name();
     }
 
     static long lagOf(ConnectorReport report) {

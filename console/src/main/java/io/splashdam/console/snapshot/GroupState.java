@@ -2,6 +2,7 @@ package io.splashdam.console.snapshot;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Describes a consumer group. Type and state have Kafka's names. */
 public record GroupState(String id, String type, String state, int coordinator, List<Reading> readings) {
@@ -13,8 +14,20 @@ public record GroupState(String id, String type, String state, int coordinator, 
      *
      * @param highWatermark -1 if the leader has not reported; the lag is 0 then
      * @param lagMs for how long the next record has been waiting
+     * @param deleted the offsets from the committed one to the log start offset, which the lag does not include
+     * @param mayBeOlder true while the next record has not been read, so that {@code lagMs} is only a lower limit
+     * @param isBlocked true if the group has been waiting for some time where an open transaction begins
      */
-    public record Progress(String topic, int partition, long offset, long highWatermark, long lag, long lagMs) {}
+    public record Progress(
+            String topic,
+            int partition,
+            long offset,
+            long highWatermark,
+            long lag,
+            long lagMs,
+            long deleted,
+            boolean mayBeOlder,
+            boolean isBlocked) {}
 
     public boolean hasMembers() {
         return hasMembers(state);
@@ -30,6 +43,18 @@ public record GroupState(String id, String type, String state, int coordinator, 
 
     public long lagMs() {
         return readings.stream().mapToLong(Reading::lagMs).max().orElse(0);
+    }
+
+    public Stream<Progress> partitions() {
+        return readings.stream().flatMap(each -> each.partitions().stream());
+    }
+
+    public long deleted() {
+        return partitions().mapToLong(Progress::deleted).sum();
+    }
+
+    public boolean isBlocked() {
+        return partitions().anyMatch(Progress::isBlocked);
     }
 
     public double rate() {

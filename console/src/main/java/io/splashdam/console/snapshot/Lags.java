@@ -26,6 +26,7 @@ final class Lags {
     private static final int MAX_OFFSETS_PER_ROUND = 50_000;
 
     private static final int MAX_COUNTED_OFFSETS = 1_000;
+    private static final long BLOCKED_MS = 10_000;
 
     private final Function<Set<Position>, Map<Position, Backlog>> reader;
     private Map<Key, Arrivals> arrivals = new HashMap<>();
@@ -67,7 +68,10 @@ final class Lags {
                             at.offset(),
                             leader == null ? -1 : leader.highWatermark(),
                             0,
-                            0));
+                            0,
+                            leader == null ? 0 : deleted(at, leader),
+                            false,
+                            false));
             if (topic == null) {
                 continue;
             }
@@ -139,7 +143,26 @@ final class Lags {
         if (!each.arrivals().covers(backlog.firstOffset()) && backlog.timestampMs() >= 0) {
             sinceMs = Math.min(sinceMs, nowMs - (wallMs - backlog.timestampMs()));
         }
+        long stable = each.leader().lastStableOffset();
+        // The offset before it may be the marker of an earlier transaction.
+        boolean isAtTransaction =
+                stable < end && (backlog.firstOffset() == stable || (known == null && from + 1 == stable));
         Position at = each.committed();
-        return new Progress(at.topic(), at.partition(), at.offset(), end, lag, nowMs - sinceMs);
+        return new Progress(
+                at.topic(),
+                at.partition(),
+                at.offset(),
+                end,
+                lag,
+                nowMs - sinceMs,
+                deleted(at, each.leader()),
+                known == null && !each.arrivals().covers(from),
+                isAtTransaction && nowMs - sinceMs >= BLOCKED_MS);
+    }
+
+    /** A consumer that has read everything may stay before the last transaction marker, so one offset does not count. */
+    private static long deleted(Position committed, Replica leader) {
+        long offsets = leader.startOffset() - committed.offset();
+        return offsets > 1 ? offsets : 0;
     }
 }

@@ -66,7 +66,7 @@ public final class Observer {
                         .flatMap(report -> report.transactions().stream())
                         .toList(),
                 producers(reports),
-                applications.observe(reports, topics, groups),
+                applications.observe(reports, groups),
                 connectors(reports),
                 produceP99Ms(reports));
     }
@@ -139,6 +139,7 @@ public final class Observer {
         }
         // The first commit for a partition is not progress, so the number of partitions is part of the key.
         List<?> key = List.of(group.id(), topic.name(), partitions.size());
+        slowRates.forgetIfReset(List.of("lag", key), List.of("offsets", key), offsets);
         double committed = slowRates.ofCounter(List.of("offsets", key), monotonicMs, offsets);
         double growth = slowRates.ofGauge(List.of("lag", key), monotonicMs, lag);
         boolean keepsUp = lagMs < KEEPS_UP_MS && (committed > 0 || GroupState.hasMembers(group.state()));

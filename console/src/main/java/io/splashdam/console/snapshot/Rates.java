@@ -8,6 +8,9 @@ import java.util.Map;
 
 /** Calculates how fast numbers change. Used by one thread at a time. */
 final class Rates {
+    /** Limits the readings of a number, whose times a client may have chosen. */
+    private static final int MAX_READINGS_PER_WINDOW = 16;
+
     private final long windowMs;
     private Map<List<?>, Deque<Reading>> current = new HashMap<>();
     private Map<List<?>, Deque<Reading>> previous = new HashMap<>();
@@ -28,11 +31,16 @@ final class Rates {
 
     /** Returns the rate of a counter. If it has decreased, it has been reset. */
     double ofCounter(List<?> key, long timeMs, long value) {
-        Deque<Reading> known = previous.get(key);
+        forgetIfReset(key, key, value);
+        return ofGauge(key, timeMs, value);
+    }
+
+    /** Forgets the readings of a number if a counter has decreased. Must be called before that counter is read. */
+    void forgetIfReset(List<?> key, List<?> counter, long value) {
+        Deque<Reading> known = previous.get(counter);
         if (known != null && known.getLast().value() > value) {
             previous.remove(key);
         }
-        return ofGauge(key, timeMs, value);
     }
 
     /** Returns the change per second, which is 0 at the first reading. */
@@ -42,7 +50,7 @@ final class Rates {
             readings = new ArrayDeque<>(2);
         }
         current.put(key, readings);
-        if (readings.isEmpty() || readings.getLast().timeMs() < timeMs) {
+        if (readings.isEmpty() || timeMs - readings.getLast().timeMs() >= windowMs / MAX_READINGS_PER_WINDOW) {
             boolean isSame = !readings.isEmpty() && readings.getLast().value() == value;
             readings.addLast(new Reading(isSame ? readings.removeLast().fromMs() : timeMs, timeMs, value));
         }

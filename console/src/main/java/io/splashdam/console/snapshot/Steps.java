@@ -58,7 +58,7 @@ public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
     private static List<String> idsOf(Node node) {
         return node.topics().isEmpty()
                 ? List.of("node:" + node.name())
-                : node.topics().stream().map(Step::idOfTopic).toList();
+                : node.topics().stream().distinct().map(Step::idOfTopic).toList();
     }
 
     /** The join of a stream with a table is no child of the table. It only reads its store. */
@@ -106,7 +106,8 @@ public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
                 && !SUBSCRIPTIONS.matcher(topic).find()) {
             return new Step(id, topic, nodes.isEmpty() ? Step.DEAD_LETTERS : Step.TOPIC, topic, nodes, entries);
         }
-        String name = topic.replaceAll("^" + Pattern.quote(application) + "-|-repartition$", "");
+        String name = (topic.startsWith(application + "-") ? topic.substring(application.length() + 1) : topic)
+                .replaceFirst(TopicState.REPARTITION + "$", "");
         return new Step(id, NUMBERED.matcher(name).find() ? "by key" : name, Step.REPARTITION, topic, nodes, entries);
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.console.streams;
 
+import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.console.snapshot.ApplicationState;
 import io.splashdam.console.snapshot.Snapshot;
 import io.splashdam.console.snapshot.Step;
@@ -25,6 +26,9 @@ public record ApplicationCheck(History history) implements Check {
     /** A single burst makes the lag grow for the window of the rates, but not for this time after the minimum lag. */
     private static final long PATIENCE_MS = 1_800;
 
+    /** The lag that instances report does not depend on commits, so it counts earlier than that of a group. */
+    private static final long MAX_GROWING_LAG_MS = 20_000;
+
     @Override
     public List<Finding> findings(Snapshot snapshot) {
         List<Finding> found = new ArrayList<>();
@@ -32,6 +36,7 @@ public record ApplicationCheck(History history) implements Check {
             failure(application)
                     .or(() ->
                             application.bottleneck().flatMap(step -> bottleneck(snapshot.timeMs(), application, step)))
+                    .or(() -> overload(application))
                     .or(() -> Lagging.check(
                             Subject.ofApplication(application.id()),
                             application.lag(),
@@ -54,6 +59,28 @@ public record ApplicationCheck(History history) implements Check {
                                 + (report.failure().isEmpty()
                                         ? "see its log on " + report.host() + "."
                                         : report.failure())));
+    }
+
+    /** Covers an application whose time is spread over several operators, or is spent outside of them. */
+    private static Optional<Finding> overload(ApplicationState application) {
+        if (application.lagMs() < MAX_GROWING_LAG_MS
+                || application.growth() <= 0
+                || application.reports().allMatch(report -> report.inputs().isEmpty())) {
+            return Optional.empty();
+        }
+        double busyThreads = application.loads().values().stream()
+                .mapToDouble(ApplicationState.Load::busyThreads)
+                .filter(Double::isFinite)
+                .sum();
+        String text = "The application does not keep up. Its operators together keep " + Words.number(busyThreads)
+                + " of "
+                + Words.count(
+                        application.reports().mapToLong(InstanceReport::threads).sum(), "thread") + " busy. "
+                + Words.lag(application.lag(), application.lagMs(), application.growth());
+        // An idle application waits for something else, such as an open transaction.
+        return busyThreads > 0
+                ? Optional.of(Lagging.finding(Subject.ofApplication(application.id()), text))
+                : Optional.empty();
     }
 
     private Optional<Finding> bottleneck(long nowMs, ApplicationState application, Step step) {

@@ -223,7 +223,9 @@ public final class StreamsApi {
                             name,
                             total(all, InstanceReport.Store::entries),
                             total(all, InstanceReport.Store::bytes),
-                            topics.contains(changelog) ? changelog : "");
+                            topics.contains(changelog) && call.user().allows(Permission.ofTopic(changelog))
+                                    ? changelog
+                                    : "");
                 })
                 .toList();
         return new StoreList(row(application), rows, Stores.nodesOf(application));

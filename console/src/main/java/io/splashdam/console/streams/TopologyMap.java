@@ -107,7 +107,8 @@ final class TopologyMap {
                 .filter(step -> step.method().equals(Step.DEAD_LETTERS))
                 .flatMap(topic -> all.stream()
                         .filter(step -> application.load(step).operators().stream()
-                                .anyMatch(operator -> operator.dropped().containsKey("dead_letter")))
+                                .anyMatch(
+                                        operator -> operator.dropped().containsKey(ApplicationState.DEAD_LETTER_CAUSE)))
                         .map(step -> new Edge(step.id(), topic.id())));
     }
 
@@ -122,7 +123,7 @@ final class TopologyMap {
             busy += value(Metric.STEP_BUSY, step, load.busy());
             for (InstanceReport.Operator operator : load.operators()) {
                 for (Map.Entry<String, Long> cause : operator.dropped().entrySet()) {
-                    dropped += cause.getKey().equals("dead_letter") ? 0 : cause.getValue();
+                    dropped += cause.getKey().equals(ApplicationState.DEAD_LETTER_CAUSE) ? 0 : cause.getValue();
                 }
             }
             stores.addAll(step.isOperator() ? step.stores() : List.of());

@@ -22,7 +22,9 @@ record RecordLoss(TopicConfig before, TopicConfig after) {
         if (after.isCompacted() && falls("delete.retention.ms")) {
             return Optional.of("This change deletes tombstones earlier, so that slow consumers can miss deletions.");
         }
-        if (becomes("unclean.leader.election.enable", "true") || becomes("durability", "os")) {
+        if (becomes("unclean.leader.election.enable", "true")
+                || becomes("durability", "os")
+                || falls("min.insync.replicas")) {
             return Optional.of("With this change, a failure of brokers can lose acknowledged records.");
         }
         return Optional.empty();

@@ -142,12 +142,10 @@ public final class TransactionsApi {
     }
 
     private static boolean isBlocked(GroupState group, Map<TopicPartition, Range> held) {
-        return group.readings().stream()
-                .flatMap(reading -> reading.partitions().stream())
-                .anyMatch(progress -> {
-                    Range range = held.get(new TopicPartition(progress.topic(), progress.partition()));
-                    return range != null && progress.offset() <= range.firstOffset();
-                });
+        return group.partitions().anyMatch(progress -> {
+            Range range = held.get(new TopicPartition(progress.topic(), progress.partition()));
+            return range != null && progress.offset() <= range.firstOffset();
+        });
     }
 
     /** Requires the same as Kafka's {@code forceTerminateTransaction}. */

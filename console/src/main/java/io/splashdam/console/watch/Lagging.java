@@ -19,7 +19,11 @@ public final class Lagging {
         if (lagMs < MAX_LAG_MS || lag + growth * MAX_CATCH_UP_SECONDS <= 0) {
             return Optional.empty();
         }
-        return Optional.of(
-                Finding.slow(subject, "lagging", Words.lag(lag, lagMs, growth)).withPatience(PATIENCE_MS));
+        return Optional.of(finding(subject, Words.lag(lag, lagMs, growth)));
+    }
+
+    /** Returns the finding about a lag. */
+    public static Finding finding(Subject subject, String text) {
+        return Finding.slow(subject, "lagging", text).withPatience(PATIENCE_MS);
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the snapshots: about one per second while requests ask for them, and otherwise one every ten seconds. Both
+ * Takes the snapshots: at most one per second while requests ask for them, and otherwise one every ten seconds. Both
  * intervals are longer in a large cluster, where a snapshot costs more. Thread-safe.
  */
 public final class Monitor {
@@ -32,8 +32,8 @@ public final class Monitor {
     private static final long MAX_AGE_MS = 900;
 
     private static final int ITEMS_PER_INTERVAL = 1_500;
-    private static final int MAX_SLOWDOWN = 5;
-    private static final int MAX_IDLE_SLOWDOWN = 12;
+
+    private static final int MAX_SLOWDOWN = 12;
     private static final int MAX_CHANGES = 500;
 
     /** After this time, a node that does not report no longer delays the list of changes. */
@@ -65,10 +65,17 @@ public final class Monitor {
     }
 
     /** Returns a recent snapshot. May block for two seconds if a node does not respond. */
-    public synchronized Snapshot snapshot() {
-        return latest != null && Math.abs(clock.millis() - takenMs) < MAX_AGE_MS * Math.min(MAX_SLOWDOWN, slowdown)
-                ? latest
-                : take();
+    public Snapshot snapshot() {
+        return snapshot(MAX_AGE_MS);
+    }
+
+    /** Returns a snapshot that may be some seconds old, so that a second poll of a browser causes no further ones. */
+    public Snapshot earlierSnapshot() {
+        return snapshot(3 * MAX_AGE_MS);
+    }
+
+    private synchronized Snapshot snapshot(long maxAgeMs) {
+        return latest != null && Math.abs(clock.millis() - takenMs) < maxAgeMs * slowdown ? latest : take();
     }
 
     /** Makes the next request see the effect of a change. */
@@ -100,7 +107,7 @@ public final class Monitor {
                 .filter(Objects::nonNull)
                 .mapToInt(Monitor::itemsOf)
                 .sum();
-        slowdown = Math.min(MAX_IDLE_SLOWDOWN, 1 + items / ITEMS_PER_INTERVAL);
+        slowdown = Math.min(MAX_SLOWDOWN, 1 + items / ITEMS_PER_INTERVAL);
         return next;
     }
 

@@ -12,7 +12,7 @@ function App() {
   const [{ base, segments, params }, setRoute] = useState(route)
   const [isLive, setLive] = useState(true)
   const [{ Open }, setDialog] = useState({})
-  const { data: status = {} } = usePoll('status', {}, 4000)
+  const { data: status = {} } = usePoll('status', {}, 6000)
   const name = SCREENS.includes(segments[0]) ? segments[0] : 'overview'
   const theme = localStorage.getItem('theme')
   const isDark = theme ? theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches

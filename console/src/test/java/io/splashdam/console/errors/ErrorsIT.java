@@ -28,7 +28,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -94,7 +97,7 @@ class ErrorsIT {
     }
 
     /** Waits until this many letters are open, and selects the first group. */
-    private static Map<String, Object> select(Api from, int count) {
+    static Map<String, Object> select(Api from, int count) {
         JsonNode topic = await().atMost(Duration.ofMinutes(1))
                 .pollDelay(Duration.ZERO)
                 .until(
@@ -243,6 +246,35 @@ class ErrorsIT {
     }
 
     @Test
+    void aLetterOfAnAbortedRecordIsNotReplayed() {
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", node.listen(0), "transactional.id", "shop"),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            var unused = producer.send(new ProducerRecord<>("orders", 1, "a", "v"));
+            producer.flush();
+            producer.abortTransaction();
+        }
+        letter("a", 0);
+        assertThat(api.post(REPLAY, select(api, 1)).json().get("refused").toString())
+                .contains("aborted");
+        assertThat(all("orders")).isEmpty();
+    }
+
+    @Test
+    void aLargeGroupComesFirst() {
+        Records.append(node, "dead", 0, "k", "v");
+        for (int i = 0; i < 10; i++) {
+            fail("k");
+        }
+        select(api, 11);
+        assertThat(api.get("errors").json().at("/topics/0/groups").findValuesAsText("count"))
+                .containsExactly("10", "1");
+    }
+
+    @Test
     void theTopicInAHeaderRequiresItsOwnPermission() {
         fail("a");
         Map<String, Object> selection = select(api, 1);
@@ -293,7 +325,7 @@ class ErrorsIT {
         return Splashdam.node(directory.resolve("node-" + id)).id(id).listen(freeAddress());
     }
 
-    private static String freeAddress() throws IOException {
+    static String freeAddress() throws IOException {
         try (var socket = new ServerSocket(0)) {
             return "127.0.0.1:" + socket.getLocalPort();
         }

@@ -15,6 +15,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -153,5 +154,28 @@ class FilterTest {
     void columnsKeepTheDigitsOfNumbers() {
         assertThat(new Columns(List.of("id", "total", "city", "lines.count", "missing")).of(record(ORDER)))
                 .containsExactly("9007199254740993", "640.50", "Rīga", "1, 4", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "INT, 20000000, =20000000",
+        "INT, 20000000, >19999999",
+        "INT, 1633837924, =1633837924",
+        "LONG, 1234567890123456789, =1234567890123456789",
+        "HEX, 00ab12cd, =00ab12cd"
+    })
+    void aWrongGuessOfTheFormatHidesNoMatch(Format format, String key, String condition) {
+        assertThat(filter("key" + condition).matches(0, record(format.parse(key), null)))
+                .isTrue();
+        assertThat(filter("key" + condition).matches(0, record(format.parse("10000001"), null)))
+                .isFalse();
+    }
+
+    @Test
+    @Tag("soak")
+    void theWorkOnANestedValueIsLimited() {
+        RecordView nested = record("[".repeat(199) + "1".repeat(10_000_000) + "]".repeat(199));
+        assertThatThrownBy(() -> filter("value.a=1 or ".repeat(70) + "x").matches(0, nested))
+                .hasMessageContaining("use fewer");
     }
 }

@@ -8,10 +8,15 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.console.Api;
 import io.splashdam.console.Browser;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -32,12 +37,12 @@ class GroupsIT {
     private final String bootstrap = splashdam.listen(0);
     private final Api api = new Api(splashdam.console(0));
 
-    /** Writes records that are 150, 90, 30 and 10 minutes old, a commit marker, an aborted record and its marker. */
+    /** Writes a batch of records that are 150, 90, 30 and 10 minutes old, a commit marker, an aborted record and its marker. */
     @BeforeEach
     void produce() {
         splashdam.client().createTopic("orders", 1, Map.of());
         try (var producer = new KafkaProducer<>(
-                Map.<String, Object>of("bootstrap.servers", bootstrap, "transactional.id", "shop"),
+                Map.<String, Object>of("bootstrap.servers", bootstrap, "transactional.id", "shop", "linger.ms", 10_000),
                 new StringSerializer(),
                 new StringSerializer())) {
             producer.initTransactions();
@@ -45,7 +50,6 @@ class GroupsIT {
             for (int minutes : List.of(150, 90, 30, 10)) {
                 var unused = producer.send(new ProducerRecord<>(
                         "orders", 0, System.currentTimeMillis() - minutes * MINUTE_MS, "key", "value"));
-                producer.flush();
             }
             producer.commitTransaction();
             producer.beginTransaction();
@@ -142,6 +146,31 @@ class GroupsIT {
         assertThat(api.post("groups/billing/reset-plan", Map.of("to", "time")).error(400))
                 .contains("requires timeMs");
         assertThat(committed("billing")).isEqualTo(4);
+    }
+
+    @Test
+    void saysThatAGroupIsLeftOutAndResetsNothingMeanwhile() {
+        commit("x".repeat(501), 0);
+        assertThat(api.post("groups/billing/reset", moves(4, 0)).error(409)).contains("incomplete");
+        assertThat(api.get("status").body()).contains("has left out 1");
+        assertThat(committed("billing")).isEqualTo(4);
+    }
+
+    @Test
+    void showsTheOffsetsThatWereDeletedBeforeTheyWereRead() {
+        commit("late", 0);
+        splashdam.client().deleteRecordsBefore("orders", 0, 3).join();
+        assertThat(api.get("groups").json().findValuesAsText("deleted")).containsExactly("0", "3");
+    }
+
+    @Test
+    void anAssignmentCountsOnlyPartitionsThatExistAndEachOnce() {
+        var claimed = IntStream.range(0, 30_000)
+                .mapToObj(i -> new org.apache.kafka.common.TopicPartition(i < 99 ? "orders" : "other", i % 2))
+                .toList();
+        ByteBuffer assignment = ConsumerProtocol.serializeAssignment(new ConsumerPartitionAssignor.Assignment(claimed));
+        assertThat(Members.partitions(splashdam.broker().image(), assignment, new HashSet<>()))
+                .containsExactly("orders-0");
     }
 
     private static OffsetReset.Moves moves(long from, long to) {

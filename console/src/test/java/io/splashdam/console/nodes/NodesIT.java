@@ -3,13 +3,16 @@ package io.splashdam.console.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.console.Api;
+import io.splashdam.console.Audit;
 import io.splashdam.console.Browser;
+import io.splashdam.console.messages.Records;
 import io.splashdam.console.replicas.ThrottledReplicas;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +63,10 @@ class NodesIT {
 
         try (Browser browser = cluster.browser(2, "nodes")) {
             browser.see("of 2 MB").see("No partition is offline").checkAccessibility();
-            browser.click("Cancel the reassignment…").click("Stop copying").see("Balance…");
+            assertThat(Audit.of(() -> browser.click("Cancel the reassignment…")
+                            .click("Stop copying")
+                            .see("Balance…")))
+                    .anyMatch(line -> line.contains("CancelReassignment target=large-0"));
         }
 
         awaitUnthrottled("large", 3);
@@ -82,7 +88,7 @@ class NodesIT {
         assertThat(root.post(START, move(3, 2)).error(409)).contains("plan again");
         root.post("reassignment/cancel", "{}").error(409);
 
-        root.post(START, move(1, 2)).json();
+        assertAudited(root, START, move(1, 2), "AlterPartitionReassignments target=\"small-0=[2]\"");
 
         awaitUnthrottled("small", 2);
     }
@@ -91,11 +97,14 @@ class NodesIT {
     void aThrottleThatWasLeftBehindCanBeRemoved() {
         create("left", 1);
         Api root = cluster.api(1, "root");
-        root.post("topics/left/settings", Map.of("name", ThrottledReplicas.LEADERS, "value", "0:1"))
-                .json();
+        assertAudited(
+                root,
+                "topics/left/settings",
+                Map.of("name", ThrottledReplicas.LEADERS, "value", "0:1"),
+                "config.changed type=TOPIC name=left");
         awaitOnAllNodes(image -> assertThat(image.topic("left").configs()).isNotEmpty());
 
-        root.post("reassignment/remove-throttles", "{}").json();
+        assertAudited(root, "reassignment/remove-throttles", "{}", "RemoveThrottle target=left");
 
         awaitUnthrottled("left", 1);
     }
@@ -126,11 +135,63 @@ class NodesIT {
 
             try (Browser browser = cluster.browser(coordinator % 3 + 1, "transactions")) {
                 browser.see("1 offset").checkAccessibility();
-                browser.click("Abort import").click("Abort").see("No transaction is open");
+                assertThat(Audit.of(() ->
+                                browser.click("Abort import").click("Abort").see("No transaction is open")))
+                        .anyMatch(line -> line.contains("AbortTransaction target=import"));
             }
 
             assertThat(client.endOffset("orders", 0)).isEqualTo(2);
         }
+    }
+
+    @Test
+    void theMessagesOfOtherNodesAreSearchedAndReplayedWithPermission() {
+        create("input", 2);
+        create("dead", 2);
+        Api root = cluster.api(1, "root");
+        assertAudited(root, "topics", Map.of("name", "copies", "replicas", 1), "CreateTopics target=copies");
+        awaitOnAllNodes(image -> assertThat(image.topic("copies")).isNotNull());
+        assertAudited(
+                root,
+                "topics/input/produce",
+                Map.of("key", Map.of("text", "k"), "value", Map.of("text", "v")),
+                "message.produced partition=input-0 offset=0");
+        assertAudited(
+                root,
+                "topics/input/republish",
+                Map.of("partition", 0, "offset", 0, "to", "copies"),
+                "message.republished from=input-0@0");
+        for (int offset : List.of(0, 9)) {
+            Records.append(
+                    cluster.node(2),
+                    "dead",
+                    0,
+                    "k",
+                    "v",
+                    "__connect.errors.topic=input",
+                    "__connect.errors.partition=0",
+                    "__connect.errors.offset=" + offset);
+        }
+        JsonNode found = await().atMost(TIMEOUT)
+                .until(
+                        () -> root.get("errors").json().at("/topics/0"),
+                        topic -> topic.path("count").asInt() == 2);
+        var selection =
+                Map.of("topicId", found.get("topicId"), "group", found.at("/groups/0/id"), "ends", found.get("ends"));
+
+        Api ann = cluster.api(1, "ann");
+        ann.post("topics/input/search", "{}").error(403);
+        SecurityFixtures.addAcls(cluster.node(1).broker(), "ALLOW ann READ TOPIC input", "ALLOW ann READ TOPIC dead");
+        ann.post("errors/dead/replay", selection).error(403);
+        assertAudited(root, "errors/dead/replay", selection, "dead_letters.replayed topic=dead to=input count=1");
+        assertAudited(root, "errors/dead/dismiss", selection, "dead_letters.dismissed topic=dead count=1");
+        assertThat(ann.post("topics/input/search", "{}").json().findValuesAsText("transaction"))
+                .containsExactly("COMMITTED", "NONE");
+    }
+
+    private static void assertAudited(Api root, String path, Object body, String line) {
+        assertThat(Audit.of(() -> root.post(path, body).json()))
+                .anyMatch(each -> each.contains(line) && each.endsWith("principal=User:root"));
     }
 
     private static void create(String name, int node) {

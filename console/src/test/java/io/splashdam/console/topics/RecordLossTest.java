@@ -21,6 +21,8 @@ class RecordLossTest {
             cleanup.policy=compact        | delete.retention.ms=1s              | tombstones
             cleanup.policy=delete         | cleanup.policy=compact              | a later one
             cleanup.policy=compact,delete | cleanup.policy=compact              |
+            min.insync.replicas=2         | min.insync.replicas=1               | acknowledged
+            min.insync.replicas=2         | min.insync.replicas=3               |
             durability=fsync              | durability=os                       | acknowledged
             durability=os                 | segment.ms=1h                       |
             durability=os                 | unclean.leader.election.enable=true | acknowledged

@@ -53,6 +53,40 @@ class FindingsTest {
     }
 
     @Test
+    void reportsAnApplicationWithoutASingleSlowOperator() {
+        shop.chargeMs = 50;
+        shop.chargeShare = 0.3;
+        assertThat(shop.watch(36).get(0).text())
+                .startsWith("The application does not keep up. Its operators together keep 0.3 of 1 thread busy.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 1", "0, 0"})
+    void reportsAnApplicationThatHasDisappearedIfRecordsWait(int ordersPerSecond, int findings) {
+        shop.group = "checkout";
+        shop.watch(60);
+        shop.isReporting = false;
+        shop.isConsuming = false;
+        shop.groupState = "Empty";
+        shop.ordersPerSecond = ordersPerSecond;
+        assertThat(shop.watch(35))
+                .hasSize(findings)
+                .allMatch(each -> each.text().contains("has stopped or failed"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"billing, Stable", "billing, Empty", "checkout, Empty"})
+    void reportsRecordsThatWereDeletedBeforeTheyWereRead(String group, String state) {
+        shop.group = group;
+        shop.watch(900);
+        shop.isConsuming = false;
+        shop.groupState = state;
+        shop.watch(40);
+        shop.startOffset = 90_500;
+        assertThat(shop.watch(10).get(0).text()).startsWith("500 offsets were deleted before");
+    }
+
+    @Test
     void measuresTheLagOfAStalledGroupInTime() {
         shop.watch(60);
         shop.isConsuming = false;
@@ -62,6 +96,22 @@ class FindingsTest {
         assertThat(shop.watch(601))
                 .extracting(Finding::text)
                 .containsExactly("Lag: 66,010 records (20 min 0 s), growing by 10/s.");
+    }
+
+    @Test
+    void saysThatATransactionBlocksAGroup() {
+        shop.watch(60);
+        shop.isConsuming = false;
+        shop.transactionOffset = shop.committed;
+        assertThat(shop.watch(90).get(0).text()).startsWith("An open transaction blocks it");
+    }
+
+    @Test
+    void aResetIsNoGrowthOfTheLag() {
+        shop.watch(60);
+        shop.committed = 0;
+        shop.watch(5);
+        assertThat(shop.monitor.snapshot().groups().get("billing").growth()).isEqualTo(100);
     }
 
     @Test
@@ -97,7 +147,8 @@ class FindingsTest {
             shop.isConsuming = second % 7_000 > 25;
             shop.groupState = shop.isConsuming ? "Stable" : "Empty";
             shop.clockShiftMs += second % 10_000 == 0 ? random.nextLong(-3_600_000, 3_600_000) : 0;
-            shop.tick(second / 1_800 % 2 == 0);
+            // No tab, one tab and two tabs take turns.
+            shop.tick(second / 1_800 % 3 > second % 2);
 
             if (!shop.monitor.findings().isEmpty()) {
                 throw new AssertionError("At second " + second + ": " + shop.monitor.findings()

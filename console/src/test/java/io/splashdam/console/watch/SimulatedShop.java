@@ -33,6 +33,15 @@ final class SimulatedShop {
     int ordersPerSecond = 100;
     double chargeMs = 8;
     boolean isConsuming = true;
+    boolean isReporting = true;
+    String group = "billing";
+    long startOffset;
+    long committed;
+    long transactionOffset = Long.MAX_VALUE;
+
+    /** The part of the time of each record that is spent in the operator. */
+    double chargeShare = 1;
+
     String groupState = "Stable";
     Set<String> assignedTopics = Set.of("orders");
 
@@ -42,7 +51,7 @@ final class SimulatedShop {
     private long second;
     private long end;
     private long processed;
-    private long committed;
+
     private double busyMs;
 
     SimulatedShop() {
@@ -66,7 +75,7 @@ final class SimulatedShop {
         end += ordersPerSecond;
         long done = Math.min(end - processed, (long) (1_000 / chargeMs));
         processed += done;
-        busyMs += done * chargeMs;
+        busyMs += done * chargeMs * chargeShare;
         committed = isConsuming && second % 30 == 0 ? end : committed;
         if (isWatched) {
             monitor.snapshot();
@@ -104,12 +113,13 @@ final class SimulatedShop {
                 true,
                 DiskSpace.UNKNOWN,
                 List.of(),
-                List.of(new NodeReport.Replica("orders", 0, true, 0, end, end, end, end, 0, "")),
+                List.of(new NodeReport.Replica(
+                        "orders", 0, true, startOffset, Math.min(end, transactionOffset), end, end, end, 0, "")),
                 List.of(new NodeReport.Group(
-                        "billing", "classic", groupState, List.of(new NodeReport.Position("orders", 0, committed)))),
+                        group, "classic", groupState, List.of(new NodeReport.Position("orders", 0, committed)))),
                 List.of(),
                 List.of(),
-                List.of(instance),
+                isReporting ? List.of(instance) : List.of(),
                 List.of(),
                 0);
     }

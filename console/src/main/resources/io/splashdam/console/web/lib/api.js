@@ -29,7 +29,7 @@ export const refresh = () => dispatchEvent(new Event('refresh'))
  * Loads a resource, and again at each interval while the tab is visible and live. Returns `{ data, error }`.
  * The last data stays during an error, and while other parameters load. A null path loads nothing.
  */
-export function usePoll(path, params, intervalMs = 1000) {
+export function usePoll(path, params, intervalMs = 2000) {
   const [state, setState] = useState({})
   const isLive = useRef()
   isLive.current = useSession().isLive

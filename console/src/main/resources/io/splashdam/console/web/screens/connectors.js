@@ -21,7 +21,7 @@ const COLUMNS = [
 
 export default function Connectors({ params: { id } }) {
   const poll = usePoll('connectors', listParams())
-  const details = usePoll(id && path`connectors/${id}`, {}, 2000)
+  const details = usePoll(id && path`connectors/${id}`)
   return html`<${Title} name="Connectors" facts=${[poll.data && count(poll.data.total, 'connector')]}/>
     <div class="work">
       <section><${Loaded} poll=${poll}>${list => html`

@@ -13,7 +13,7 @@ const nameOf = ({ exception }) => exception.split('.').at(-1)
 const topicLink = (topic, position, text = topic) => html`<a href=${href(path`topics/${topic}`, position)}>${text}</a>`
 
 export default function Errors({ path: [only], params }) {
-  const poll = usePoll('errors', {}, 2000)
+  const poll = usePoll('errors')
   const [request, setRequest] = useState()
   const [result, setResult] = useState()
   const topics = poll.data?.topics.filter(each => !only || each.topic === only) ?? []
@@ -59,7 +59,7 @@ function Group({ source, group, isOpen, onRequest }) {
     <b class="bad">${number(group.count)}</b>
     <a href=${hrefWith({ topic: source.topic, group: group.id, example: null })}>
       <b class="link">${nameOf(cause) || 'Rejected'}</b> ${cause.message}
-      <p class="dim">${[cause.topic && `from ${cause.topic}`, times, cause.obstacle].filter(Boolean).join(' · ')}</p>
+      <p class="dim">${[cause.topic && `from ${cause.topic}`, `record timestamps ${times}`, cause.obstacle].filter(Boolean).join(' · ')}</p>
     </a>
     <div class="acts">
       ${!cause.obstacle && html`<${Action} onClick=${() => onRequest({ action: 'replay', source, group })}>Replay…<//>`}

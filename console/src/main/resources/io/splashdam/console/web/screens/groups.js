@@ -9,13 +9,16 @@ import { Figure } from '../lib/chart.js'
 
 export default ({ path: [id] }) => id ? html`<${Group} key=${id} id=${id}/>` : html`<${List}/>`
 
+const age = ({ lagMs, mayBeOlder }) => `${mayBeOlder ? 'at least ' : ''}${duration(lagMs)}`
+const missed = ({ deleted }) => deleted ? `, and ${number(deleted)} deleted` : ''
+
 const COLUMNS = [
   { title: 'Group', sort: 'name', cell: row => html`<a href=${href(path`groups/${row.id}`)}>${row.id}</a>` },
   { title: 'State', cell: row => words(row.state) },
   { title: 'Topics', cell: row => row.topics.join(', ') },
   { title: 'Rate', sort: 'rate', isNumber: true, cell: row => rate(row.rate) },
-  { title: 'Lag', sort: 'lag', isNumber: true, cell: row => `${row.unknownPartitions ? 'at least ' : ''}${number(row.lag)}` },
-  { title: 'Lag in time', sort: 'lagMs', isNumber: true, cell: row => html`<span class="toned">${duration(row.lagMs)}</span>` },
+  { title: 'Lag', sort: 'lag', isNumber: true, cell: row => `${row.unknownPartitions ? 'at least ' : ''}${number(row.lag)}${missed(row)}` },
+  { title: 'Lag in time', sort: 'lagMs', isNumber: true, cell: row => html`<span class="toned">${age(row)}</span>` },
   { title: 'Trend', sort: 'growth', isNumber: true, cell: row => trend(row.growth) }]
 
 function List() {
@@ -40,8 +43,8 @@ const PARTITION_COLUMNS = [
   { title: 'Partition', isNumber: true, cell: row => row.partition },
   { title: 'Committed offset', isNumber: true, cell: row => row.offset },
   { title: 'High watermark', isNumber: true, cell: row => row.highWatermark < 0 ? 'unknown' : row.highWatermark },
-  { title: 'Lag', sort: 'lag', isNumber: true, cell: row => number(row.highWatermark < 0 ? null : row.lag) },
-  { title: 'Lag in time', sort: 'lagMs', isNumber: true, cell: row => duration(row.highWatermark < 0 ? null : row.lagMs) },
+  { title: 'Lag', sort: 'lag', isNumber: true, cell: row => number(row.highWatermark < 0 ? null : row.lag) + missed(row) },
+  { title: 'Lag in time', sort: 'lagMs', isNumber: true, cell: row => age(row.highWatermark < 0 ? {} : row) },
   { title: 'Client', cell: row => row.clientId }]
 
 const MEMBER_COLUMNS = [
@@ -62,6 +65,10 @@ function Group({ id }) {
       ${group?.topics.length > 0 && html`<${Action} onClick=${() => setResetting(true)}>Reset offsets…<//>`}
     <//>
     <${Loaded} poll=${poll}>${({ partitions, members, lagHistory, lagMsHistory }) => html`
+      ${group.isBlocked && html`<p class="notice slow">
+        The next record belongs to an open transaction, for which read_committed consumers wait.${' '}
+        <a class="link" href=${href('transactions')}>Show the transactions</a>
+      </p>`}
       <section class="figures">
         <${Figure} name="Lag in records" note=${trend(group.growth)} points=${lagHistory} format=${number} height=${72} tone=${tone}/>
         <${Figure} name="Lag in time" points=${lagMsHistory} format=${duration} height=${72} tone=${tone}/>

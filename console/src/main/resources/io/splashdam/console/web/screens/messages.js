@@ -46,7 +46,7 @@ function Status({ search }) {
   const { totals: { searched, matches }, remaining, isRunning, isStopped, error, busyMs, page, rows } = search
   const extent = search.isComplete && !search.gaps.size
     ? count(searched, 'message')
-    : `${rough(searched)} ${remaining > 0 ? `of ${rough(searched + remaining)} ` : ''}messages`
+    : `${rough(searched)} ${remaining > 0 ? `of up to ${rough(searched + remaining)} ` : ''}messages`
   const toggle = (text, stops) => html`<button class="link" onClick=${() => search.update({ isStopped: stops })}>${text}</button>`
   const ending = search.gaps.size ? 'Incomplete' : search.isCounting ? 'Search complete' : 'Newest first'
   return html`<p role="status" aria-busy=${isRunning}>
@@ -112,7 +112,6 @@ function Rows({ reading, params }) {
   const [isChoosing, setChoosing] = useState(false)
   const { rows, isRunning, isStopped, error } = reading, fields = reading.columns ?? []
   const link = ({ partition, offset, timestampMs }) => html`<a href=${hrefWith({ partition, offset })}>${timestamp(timestampMs)}</a>`
-  const lacksFields = row => !row.cells.some(Boolean)
   const columns = [
     { title: 'Time', cell: link },
     { title: 'Partition', isNumber: true, cell: row => html`<span class="dim">${row.partition}</span>` },
@@ -121,8 +120,8 @@ function Rows({ reading, params }) {
     ...fields.map((title, index) => ({ title, isNumber: rows.every(row => !isNaN(row.cells[index])), cell: row => row.cells[index] })),
     params.uncommitted && { title: 'Transaction', class: 'toned', cell: row => row.transaction.toLowerCase() },
     {
-      title: html`${rows.some(lacksFields) && 'Value'}<button class="link" onClick=${() => setChoosing(true)}>+ field</button>`,
-      class: rows.some(lacksFields) ? 'rest' : null, cell: row => lacksFields(row) && preview(row.value)
+      title: html`Value<button class="link" onClick=${() => setChoosing(true)}>+ field</button>`,
+      class: 'rest', cell: row => preview(row.value)
     }]
   const none = reading.isCounting ? 'No message matches.' : 'There are no messages.'
   return html`<${Table} label="messages" columns=${columns.filter(Boolean)} rows=${rows} id=${row => `${row.partition}/${row.offset}`}

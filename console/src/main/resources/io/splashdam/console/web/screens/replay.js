@@ -6,6 +6,8 @@ import { count, number, words } from '../lib/format.js'
 import { Action, Dialog, Loaded } from '../lib/parts.js'
 import { Editor, inputOf } from './produce.js'
 
+const MAX_READERS = 8
+
 export function Confirmation({ request, onProgress, onClose }) {
   const { action, source: { topic, topicId, ends }, group, message, unverified } = request
   const [value, setValue] = useState(request.value)
@@ -41,7 +43,8 @@ export function Confirmation({ request, onProgress, onClose }) {
 }
 
 function Consequences({ topic, unverified, groups, hiddenGroups, compacted }) {
-  const readers = [...groups, ...hiddenGroups ? [`${count(hiddenGroups, 'group')} that you may not see`] : []]
+  const others = Math.max(0, groups.length - MAX_READERS) + hiddenGroups
+  const readers = [...groups.slice(0, MAX_READERS), ...others ? [count(others, 'other group')] : []]
   return html`
     <p>Each record is appended once to its original partition of <b>${topic}</b>, with its key and headers.
       ${unverified ? ' It gets the current time.' : ' It keeps its timestamp, so a window that has closed drops it as late.'}</p>

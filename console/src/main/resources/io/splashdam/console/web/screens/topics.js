@@ -70,7 +70,7 @@ const TABS = [
 
 function Topic({ name, tab }) {
   const base = path`topics/${name}`
-  const { data: topic, error } = usePoll(base, {}, 2000)
+  const { data: topic, error } = usePoll(base)
   const current = TABS.find(({ id }) => id === tab) ?? TABS[0]
   const facts = topic && [count(topic.partitions, 'partition'), count(topic.replicas, 'replica'), traits(topic),
     atLeast(topic, bytes(topic.bytes)), rate(topic.rate)]

@@ -89,7 +89,7 @@ public final class ReportFormat {
 
     private static void write(Object value, DataOutputStream out) throws IOException {
         if (value instanceof String text) {
-            out.writeUTF(text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS)));
+            out.writeUTF(truncated(text));
         } else if (value instanceof Long number) {
             out.writeLong(number);
         } else if (value instanceof Integer number) {
@@ -121,7 +121,7 @@ public final class ReportFormat {
         if (!(generic instanceof Class<?> type)) {
             return readCollection(((ParameterizedType) generic).getActualTypeArguments(), in);
         } else if (type == String.class) {
-            return in.readUTF();
+            return truncated(in.readUTF());
         } else if (type == long.class || type == Long.class) {
             return in.readLong();
         } else if (type == int.class || type == Integer.class) {
@@ -154,5 +154,9 @@ public final class ReportFormat {
             }
         }
         return isList ? List.copyOf(list) : Collections.unmodifiableMap(map);
+    }
+
+    private static String truncated(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS));
     }
 }

@@ -6,10 +6,10 @@ final class Demand {
     static final int IDLE_INTERVAL_MS = 10_000;
 
     /** A console reads this often only while a browser shows it. */
-    private static final long WATCHED_GAP_MS = 1_500;
+    private static final long WATCHED_GAP_MS = 2_500;
 
     /** The rare reads of several nodes may follow each other, but not for this long. */
-    private static final long WATCHED_AFTER_MS = 3_500;
+    private static final long WATCHED_AFTER_MS = 5_500;
 
     /** Each change of the interval causes a line in the log of each client. */
     private static final long HOLD_MS = 60_000;

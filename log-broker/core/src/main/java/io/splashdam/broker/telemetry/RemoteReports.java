@@ -89,8 +89,11 @@ public final class RemoteReports implements ReportSource {
                 return isOwn ? ErrorCode.NONE : ErrorCode.UNSUPPORTED_VERSION;
             }
             PushedReports allowed = allowed(reports, permissions);
-            allowed.instances().forEach(report -> TopologyCheck.sorted(report.topology()));
-            pushes.put(connection, allowed, permissions.owner(), ReportFormat.heapBytes(allowed), clientId);
+            long bytes = ReportFormat.heapBytes(allowed);
+            for (InstanceReport report : allowed.instances()) {
+                bytes += TopologyCheck.drawnBytes(TopologyCheck.sorted(report.topology()));
+            }
+            pushes.put(connection, allowed, permissions.owner(), bytes, clientId);
             return ErrorCode.NONE;
         } catch (IllegalArgumentException e) {
             log.warn(
@@ -120,7 +123,8 @@ public final class RemoteReports implements ReportSource {
                         .filter(report -> mayRead.test(report.application()))
                         .toList(),
                 reports.connectors().stream()
-                        .filter(report -> mayRead.test(report.pipeline()))
+                        .filter(report -> mayRead.test(report.pipeline())
+                                && (report.group().isEmpty() || mayRead.test(report.group())))
                         .toList());
     }
 

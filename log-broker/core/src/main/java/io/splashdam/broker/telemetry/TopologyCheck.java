@@ -13,7 +13,15 @@ final class TopologyCheck {
     private static final int MAX_EDGES = 10_000;
     private static final int MAX_NAME_CHARS = 1_000;
 
+    /** What a console needs for an edge and its share of the boxes. */
+    private static final int EDGE_BYTES = 256;
+
     private TopologyCheck() {}
+
+    /** Returns the memory for drawing a topology, which can be far more than its description takes. */
+    static long drawnBytes(List<Node> nodes) {
+        return EDGE_BYTES * edges(nodes);
+    }
 
     /**
      * Returns the nodes with parents before their children.
@@ -50,7 +58,7 @@ final class TopologyCheck {
         return List.copyOf(sorted);
     }
 
-    /** A node with several topics is drawn once for each of them. */
+    /** A node with several topics is drawn once for each of them. The use of a store counts as an edge. */
     private static long edges(List<Node> nodes) {
         Map<String, Long> copies = new HashMap<>();
         nodes.forEach(node -> copies.put(node.name(), Math.max(1L, node.topics().size())));
@@ -59,7 +67,8 @@ final class TopologyCheck {
             long parents = node.parents().stream()
                     .mapToLong(parent -> copies.getOrDefault(parent, 1L))
                     .sum();
-            edges += Math.max(1, parents) * Math.max(1, node.topics().size());
+            edges += Math.max(1, parents + node.stores().size())
+                    * Math.max(1, node.topics().size());
         }
         return edges;
     }

@@ -70,7 +70,9 @@ public final class TopologyDescriptions {
     }
 
     private boolean put(Description added, int encodedBytes, Owner owner) {
-        long bytes = ReportFormat.heapBytes(List.of(added.groupId(), added.nodes())) + encodedBytes;
+        long bytes = ReportFormat.heapBytes(List.of(added.groupId(), added.nodes()))
+                + TopologyCheck.drawnBytes(added.nodes())
+                + encodedBytes;
         return descriptions.put(added.groupId(), added, owner, bytes, added.groupId());
     }
 

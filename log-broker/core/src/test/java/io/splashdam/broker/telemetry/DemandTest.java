@@ -11,15 +11,15 @@ class DemandTest {
     @Test
     void rareReadsOfThreeNodesKeepPushesRare() {
         assertThat(demand.isRead(0)).isFalse();
-        List.of(0, 1_400, 2_800, 10_000, 11_400, 12_800).forEach(demand::onRead);
-        assertThat(demand.isRead(13_000)).isTrue();
-        assertThat(demand.intervalMs(13_000)).isEqualTo(Demand.IDLE_INTERVAL_MS);
+        List.of(0, 2_400, 4_800, 10_000, 12_400, 14_800).forEach(demand::onRead);
+        assertThat(demand.isRead(15_000)).isTrue();
+        assertThat(demand.intervalMs(15_000)).isEqualTo(Demand.IDLE_INTERVAL_MS);
     }
 
     @Test
     void aBrowserMakesPushesFrequentUntilAMinuteAfterItsLastRead() {
-        List.of(0, 1_000, 2_000, 3_000, 4_000).forEach(demand::onRead);
-        assertThat(demand.intervalMs(63_000)).isEqualTo(Demand.WATCHED_INTERVAL_MS);
-        assertThat(demand.intervalMs(64_000)).isEqualTo(Demand.IDLE_INTERVAL_MS);
+        List.of(0, 2_000, 4_000, 6_000).forEach(demand::onRead);
+        assertThat(demand.intervalMs(65_000)).isEqualTo(Demand.WATCHED_INTERVAL_MS);
+        assertThat(demand.intervalMs(66_000)).isEqualTo(Demand.IDLE_INTERVAL_MS);
     }
 }

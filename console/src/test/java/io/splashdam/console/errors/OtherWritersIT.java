@@ -1,0 +1,110 @@
+package io.splashdam.console.errors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.http.HttpSink;
+import io.splashdam.connect.runtime.ConnectRunner;
+import io.splashdam.connect.runtime.ConnectSettings;
+import io.splashdam.console.Api;
+import io.splashdam.console.messages.Records;
+import io.splashdam.streams.embedded.Embedded;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.errors.LogAndContinueProcessingExceptionHandler;
+import org.apache.kafka.streams.kstream.Consumed;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Replays the dead letters that a sink and Apache's Kafka Streams have written. */
+class OtherWritersIT {
+    private static final String DEAD_LETTERS = "errors.dead.letter.queue.topic.name";
+
+    private final Splashdam node = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "0"));
+    private final Api api = new Api(node.console(0));
+    private final AtomicInteger attempts = new AtomicInteger();
+
+    @BeforeEach
+    void produce() {
+        List.of("orders", "dead").forEach(topic -> node.client().createTopic(topic, 1, Map.of()));
+        Records.append(node, "orders", 0, "k", "{}", "trace=1");
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void aSink() throws IOException {
+        HttpServer target = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        target.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(attempts.incrementAndGet() == 1 ? 400 : 200, -1);
+            exchange.close();
+        });
+        target.start();
+        try (var connectors = new ConnectRunner("copy", Embedded.on(node))) {
+            connectors.sink(
+                    "out",
+                    List.of("orders"),
+                    HttpSink.single(
+                            URI.create("http://127.0.0.1:" + target.getAddress().getPort())),
+                    ConnectSettings.parse(Map.of("errors.tolerance", "all", DEAD_LETTERS, "dead")));
+            replay("answered");
+        } finally {
+            target.stop(0);
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void kafkaStreams(@TempDir Path directory) {
+        var builder = new StreamsBuilder();
+        builder.stream("orders", Consumed.with(Serdes.String(), Serdes.String()))
+                .mapValues(value -> value + "!")
+                .mapValues(value -> 1 / attempts.getAndIncrement());
+        var settings = new Properties();
+        settings.putAll(Map.of(
+                "application.id",
+                "apache",
+                "bootstrap.servers",
+                node.listen(0),
+                "state.dir",
+                directory.toString(),
+                "processing.exception.handler",
+                LogAndContinueProcessingExceptionHandler.class,
+                DEAD_LETTERS,
+                "dead"));
+        try (var application = new KafkaStreams(builder.build(), settings)) {
+            application.start();
+            replay("by zero");
+        }
+    }
+
+    private void replay(String error) {
+        Map<String, Object> selection = ErrorsIT.select(api, 1);
+        assertThat(api.get("errors")
+                        .json()
+                        .at("/topics/0/groups/0/cause/message")
+                        .asText())
+                .contains(error);
+        api.post("errors/dead/replay", selection).json();
+        assertThat(Records.read(node, "orders", 0)).containsExactly("k={}[trace]", "k={}[trace]");
+        await().atMost(Duration.ofMinutes(1)).until(() -> attempts.get() == 2);
+    }
+}
