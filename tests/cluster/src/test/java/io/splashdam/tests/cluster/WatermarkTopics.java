@@ -50,7 +50,8 @@ final class WatermarkTopics implements AutoCloseable {
         inputs().forEach(topic -> topics.add(new NewTopic(topic, WatermarkTopology.PARTITIONS, (short) replicas)));
         seeds.forEach(seed -> results.put(WatermarkTopology.output(seed), new ArrayList<>()));
         results.keySet().forEach(topic -> topics.add(new NewTopic(topic, 1, (short) replicas)));
-        try (Admin admin = Admin.create(config)) {
+        topics.forEach(topic -> topic.configs(Map.of("retention.ms", "-1")));
+try (Admin admin = Admin.create(config)) {
             admin.createTopics(topics).all().get();
         }
         random = new Random(seeds.get(0));
