@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,6 +127,18 @@ class ChangedExchangeIT {
         catchUp(rig.start(Mode.MEMBER, ChangedExchangeIT::closedCounts));
         assertThatThrownBy(() -> rig.start(Mode.STANDALONE, ChangedExchangeIT::closedCounts, "state.dir", other))
                 .hasMessageContaining("instances are running");
+    }
+
+    @Test
+    void packedIsRefusedIfItCannotBeRecorded() throws Exception {
+        rig.client.createTopic("app-store-definitions", 1, Map.of("max.message.bytes", "70"));
+        Consumer<StreamsBuilder> topology =
+                builder -> builder.stream("in").repartition().to("out");
+
+        assertThatThrownBy(() -> rig.start(Mode.MEMBER, topology))
+                .hasMessageContainingAll("app-store-definitions", "exchange=topic");
+
+        catchUp(rig.start(Mode.MEMBER, topology, "exchange", "topic"));
     }
 
     private static KGroupedStream<String, String> grouped(StreamsBuilder builder) {

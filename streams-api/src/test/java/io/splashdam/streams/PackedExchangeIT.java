@@ -9,6 +9,7 @@ import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -231,6 +232,59 @@ class PackedExchangeIT {
         catchUp(later);
         assertThat(later.endInput(Rig.TIMEOUT)).isTrue();
         eventually(() -> assertThat(rig.lines.values("out")).containsExactly("0=3", "200=1"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void theSameRunEndsAgainAfterMoreInput(Mode mode) throws Exception {
+        KafkaStreams app = rig.start(
+                mode,
+                builder -> counts(times(builder, Watermarks.ascending()), 10).to("out"));
+
+        for (String time : List.of("1", "21")) {
+            rig.lines.write("times", 0, time);
+            catchUp(app);
+            assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+        }
+
+        eventually(() -> assertThat(rig.lines.values("out")).containsExactly("0=1", "20=1"));
+    }
+
+    @Test
+    void aJoinWaitsForMatchesAgainAfterTheEnd() throws Exception {
+        rig.create("right");
+        KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.<String, String>stream("in")
+                        .leftJoin(
+                                builder.<String, String>stream("right"),
+                                (left, right) -> left + right,
+                                JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMillis(10)))
+                        .to("out"));
+        catchUp(app);
+        assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+
+        rig.lines.writeByKey("in", "k", "a", 100);
+        rig.lines.writeByKey("right", "k", "b", 101);
+        catchUp(app);
+
+        assertThat(rig.lines.values("out")).containsExactly("ab");
+    }
+
+    @Test
+    void aTaskWithoutAPartitionOfATopicDoesNotWaitForItsWriters() {
+        rig.client.createTopic("wide", 2, Map.of());
+        rig.lines.write("times", 0, "1", "10");
+        rig.lines.write("times", 1, "2", "10");
+
+        rig.start(Mode.MEMBER, builder -> {
+            KStream<String, String> narrow = times(builder, Watermarks.ascending())
+                    .selectKey((key, time) -> time)
+                    .repartition(Repartitioned.numberOfPartitions(1));
+            counts(narrow.merge(builder.stream("wide")), 10).to("out");
+        });
+
+        eventually(() -> assertThat(rig.lines.values("out")).containsExactly("0=2"));
     }
 
     @Test

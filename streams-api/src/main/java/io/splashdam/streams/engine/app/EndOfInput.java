@@ -59,7 +59,7 @@ public final class EndOfInput {
     }
 
     /**
-     * Continues where the last call stopped. Returns true if all operators have been notified, or false on timeout.
+     * Continues a call that has timed out. Returns true if all operators have been notified, or false on timeout.
      *
      * @param group the tasks of all instances, or null if this one has all tasks
      */
@@ -75,22 +75,31 @@ public final class EndOfInput {
     private boolean runAlone() throws InterruptedException, TimeoutException {
         for (; next < steps.size(); next++) {
             Step step = steps.get(next);
-            if (onThreads(engine -> engine.endInput(step.subTopology(), step.node())) && !catchUp()) {
+            if (futures.isEmpty()) {
+                request(engine -> engine.endInput(step.subTopology(), step.node()));
+            }
+            if (awaitThreads() && !catchUp()) {
                 return false;
             }
             futures.clear();
         }
+        next = 0;
         return true;
     }
 
     /** Each step is derived from what has been committed, because tasks may move and instances may start again. */
     private boolean runInGroup(GroupLayout group) throws InterruptedException, TimeoutException {
+        awaitThreads();
         Optional<OpenStep> open = firstOpenStep(group);
         while (catchUp()) {
             Optional<Step> caughtUpFor = open.map(OpenStep::step);
             open = firstOpenStep(group);
             if (open.map(OpenStep::step).equals(caughtUpFor)) {
                 if (open.isEmpty()) {
+                    onThreads(engine -> {
+                        engine.onInputEnded();
+                        return true;
+                    });
                     return true;
                 }
                 take(open.get());
@@ -111,7 +120,6 @@ public final class EndOfInput {
     private void take(OpenStep open) throws InterruptedException, TimeoutException {
         boolean hasOwnTasks = onThreads(engine ->
                 engine.endInput(open.tasks(), open.step().node(), open.step().number()));
-        futures.clear();
         if (hasOwnTasks) {
             return;
         }
@@ -129,11 +137,18 @@ public final class EndOfInput {
         throw new TimeoutException();
     }
 
-    /** Runs a step on all threads, unless one is pending there. Returns true if it has returned true on any. */
     private boolean onThreads(Predicate<Engine> step) throws InterruptedException, TimeoutException {
-        if (futures.isEmpty()) {
-            app.started().threads().forEach(thread -> futures.add(thread.endInput(step)));
-        }
+        request(step);
+        return awaitThreads();
+    }
+
+    private void request(Predicate<Engine> step) {
+        futures.clear();
+        app.started().threads().forEach(thread -> futures.add(thread.endInput(step)));
+    }
+
+    /** Waits for the last request. Returns true if its step has returned true on any thread. */
+    private boolean awaitThreads() throws InterruptedException, TimeoutException {
         boolean result = false;
         for (CompletableFuture<Boolean> future : futures) {
             try {

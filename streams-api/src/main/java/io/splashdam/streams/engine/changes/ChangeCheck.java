@@ -142,13 +142,19 @@ public final class ChangeCheck {
             changed.putAll(exchange.unrecorded());
         }
         if (!changed.isEmpty()) {
-            boolean unused = ifAllowed(
+            boolean isRecorded = ifAllowed(
                     "record the definitions of its stores",
                     () -> {
                         StoreDefinitions.write(logClient, applicationId, changed, nowMs);
                         return true;
                     },
                     false);
+            if (!isRecorded && exchange() == Exchange.PACKED && changed.containsKey(StoreDefinitions.EXCHANGE)) {
+                throw new StartFailure("Application " + applicationId + " cannot record exchange=packed in topic "
+                        + StoreDefinitions.topic(applicationId)
+                        + ", so its next start could not read its repartition topics."
+                        + " Allow it to create, write and read this topic, or set exchange=topic");
+            }
         }
     }
 

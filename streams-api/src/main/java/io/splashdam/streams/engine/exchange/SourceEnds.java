@@ -29,17 +29,21 @@ final class SourceEnds {
     long[] ofTasks(SubTopology part) {
         long[] sums = bySubTopology.get(part.id());
         if (sums == null) {
-            long upstream = routes.inputs(part).stream()
-                    .flatMapToLong(topic -> LongStream.of(ofTasks(routes.writer(topic))))
-                    .sum();
             List<String> own = WatermarkRoutes.sources(part);
             sums = new long[inputs.taskCount(part)];
             Arrays.setAll(
                     sums,
-                    partition -> upstream
-                            + own.stream()
-                                    .mapToLong(topic -> of(new TopicPartition(topic, partition)))
-                                    .sum());
+                    partition -> own.stream()
+                            .mapToLong(topic -> of(new TopicPartition(topic, partition)))
+                            .sum());
+            for (String topic : routes.inputs(part)) {
+                long upstream = LongStream.of(ofTasks(routes.writer(topic))).sum();
+                // Another input of the sub-topology may have more partitions.
+                int readers = Math.min(sums.length, inputs.partitionCount(inputs.logTopic(topic)));
+                for (int partition = 0; partition < readers; partition++) {
+                    sums[partition] += upstream;
+                }
+            }
             bySubTopology.put(part.id(), sums);
         }
         return sums;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Tells the instances of a group how far each task has ended its input. The mark is the number of the last operator that
- * was notified, in the metadata of each offset of the task. A later run removes it with its first record.
+ * was notified, in the metadata of each offset of the task. The first record after the end removes it.
  */
 public final class EndMarks {
     static final String ENTRY = CommitMetadata.OF_INPUT + "end";

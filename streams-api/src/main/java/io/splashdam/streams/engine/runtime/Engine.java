@@ -306,6 +306,11 @@ public final class Engine implements AutoCloseable {
         return tasks.stream().anyMatch(wiring::has);
     }
 
+    /** Called when all tasks of the group have ended their input. Further records remove the marks. */
+    public void onInputEnded() {
+        wiring.queues().values().forEach(InputQueue::onInputEnded);
+    }
+
     /** Commits if there is something to commit, and waits for a pending commit otherwise. */
     void commitIfNeeded() {
         if (hasUncommitted()) {

@@ -35,7 +35,7 @@ final class InputQueue {
 
     // See EndMarks.
     private long endMark;
-    private boolean isEndOfEarlierRun;
+    private boolean isOfEarlierEnd;
 
     /** True if the record at {@link #index} of the first part has been read. */
     private boolean isRead;
@@ -105,7 +105,7 @@ final class InputQueue {
         partitionTimeMs = committed.partitionTimeMs();
         task.resume(input, committed);
         endMark = EndMarks.of(committed);
-        isEndOfEarlierRun = true;
+        isOfEarlierEnd = true;
         if (packed != null) {
             packed.resume(committed);
         }
@@ -133,7 +133,11 @@ final class InputQueue {
 
     void setEndMark(int operator) {
         endMark = operator;
-        isEndOfEarlierRun = false;
+        isOfEarlierEnd = false;
+    }
+
+    void onInputEnded() {
+        isOfEarlierEnd = true;
     }
 
     /** Declares the partition as one of a repartition topic. Must be called before {@link #resume}. */
@@ -259,7 +263,7 @@ final class InputQueue {
         InputProgress taken = progress;
         progress = new InputProgress();
         position = taken.nextOffset();
-        endMark = isEndOfEarlierRun && taken.count() > 0 ? 0 : endMark;
+        endMark = isOfEarlierEnd && taken.count() > 0 ? 0 : endMark;
         lags.advance(partition, taken.nextOffset(), nextLogTimestampMs(taken));
         return taken;
     }

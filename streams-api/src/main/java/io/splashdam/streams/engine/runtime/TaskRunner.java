@@ -47,7 +47,7 @@ final class TaskRunner {
         this.turn = wiring.turn();
         this.flow = wiring.flow();
         this.deferred = new DeferredWork(turn);
-        this.watermarks = new WatermarkFlow(topology, List.of(), () -> {}, this::isAtEnd);
+        this.watermarks = new WatermarkFlow(topology, List.of(), config.exchange(), () -> {}, this::isAtEnd);
     }
 
     /** Sets the order in which tasks receive the time and watermarks: upstream tasks first. */
@@ -58,7 +58,7 @@ final class TaskRunner {
                 .toList();
         // A new task applies its stored watermarks before its first record.
         sentMs = 0;
-        watermarks = new WatermarkFlow(topology, inMemory, localPartitions::drain, this::isAtEnd);
+        watermarks = new WatermarkFlow(topology, inMemory, config.exchange(), localPartitions::drain, this::isAtEnd);
         deferred.tasks(ordered);
         flow.arrange(wiring.connected(ordered), some -> watermarks.advance(some, nowMs));
     }

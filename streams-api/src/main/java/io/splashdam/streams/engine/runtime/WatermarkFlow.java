@@ -41,6 +41,7 @@ final class WatermarkFlow {
     WatermarkFlow(
             ProcessorTopology topology,
             List<Task> upstreamFirst,
+            Exchange exchange,
             Runnable drainLocalPartitions,
             BiPredicate<Task, String> isReadToEnd) {
         this.drainLocalPartitions = drainLocalPartitions;
@@ -50,7 +51,8 @@ final class WatermarkFlow {
         for (Task task : upstreamFirst) {
             if (task.usesWatermarks()) {
                 for (Task before : this.upstreamFirst) {
-                    if (before.id().subtopology() != task.id().subtopology()
+                    if (exchange == Exchange.LOCAL
+                            && before.id().subtopology() != task.id().subtopology()
                             && WatermarkedSubTopologies.feeds(topology, part(parts, before), part(parts, task))) {
                         if (!task.watermarks().has(before.id().toString())) {
                             task.watermarks().addTask(before.id().toString());

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.streams.engine.operator.TaskProgress;
+import java.util.function.BooleanSupplier;
 
 /**
  * The state that both sides of a left or outer stream-stream join share: stream time, and the timestamp of the earliest
@@ -10,7 +11,6 @@ import io.splashdam.streams.engine.operator.TaskProgress;
  */
 final class JoinTime {
     private long streamTimeMs = TaskProgress.NONE;
-    private boolean hasEnded;
     private long leftMs = TaskProgress.NONE;
     private long rightMs = TaskProgress.NONE;
     private long earliestWaitingMs = Long.MAX_VALUE;
@@ -39,17 +39,16 @@ final class JoinTime {
         return streamTimeMs > beforeMs;
     }
 
-    /** Ends the wait of all records, because no match can arrive any more. */
-    void endInput() {
-        hasEnded = true;
+    /** Calls {@code release} as if no match could arrive any more, and returns its result. Later records wait again. */
+    boolean endInput(BooleanSupplier release) {
+        long beforeMs = streamTimeMs;
+        streamTimeMs = Long.MAX_VALUE;
+        boolean hasReleased = release.getAsBoolean();
+        streamTimeMs = beforeMs;
+        return hasReleased;
     }
 
     long streamTimeMs() {
-        return hasEnded ? Long.MAX_VALUE : streamTimeMs;
-    }
-
-    /** Returns the stream time with which a later run continues, also if this one has ended its input. */
-    long latestRecordMs() {
         return streamTimeMs;
     }
 

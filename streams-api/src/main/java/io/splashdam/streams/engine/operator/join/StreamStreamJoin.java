@@ -100,7 +100,7 @@ public final class StreamStreamJoin implements Operator {
         JoinWindows windows = plan.windows();
         others.keepIndex(windows.size());
         if (plan.waiting() != null && plan.isLeft()) {
-            taskProgress.keepTime(plan.waiting(), time::latestRecordMs, time::advance);
+            taskProgress.keepTime(plan.waiting(), time::streamTimeMs, time::advance);
         }
         this.beforeMs = plan.isLeft() ? windows.beforeMs() : windows.afterMs();
         this.afterMs = plan.isLeft() ? windows.afterMs() : windows.beforeMs();
@@ -147,8 +147,8 @@ public final class StreamStreamJoin implements Operator {
         if (latestMs >= 0) {
             others.advance(latestMs + others.entries().spec().shape().retentionMs() + 1);
         }
-        time.endInput();
-        boolean hasForwarded = releaseWaiting(waiting, null);
+        WaitingRecords records = waiting;
+        boolean hasForwarded = time.endInput(() -> releaseWaiting(records, null));
         return others.storeStreamTime() | hasForwarded;
     }
 
