@@ -113,7 +113,9 @@ final class SharedAdminClient {
             } catch (TimeoutException e) {
                 discard(client);
             } catch (ExecutionException e) {
-                if (!discarded.contains(client)) {
+                if (hasLostBroker(e.getCause())) {
+                    discard(client);
+                } else if (!discarded.contains(client)) {
                     throw KafkaFailure.of(settings, what, e.getCause() == null ? e : e.getCause());
                 }
             } catch (InterruptedException e) {
@@ -122,6 +124,12 @@ final class SharedAdminClient {
             }
             backOff(sinceMs, what);
         }
+    }
+
+    /** With kafka-clients 4.4, a request to all brokers fails like this if one of them leaves the cluster meanwhile. */
+    private static boolean hasLostBroker(@Nullable Throwable failure) {
+        return failure instanceof IllegalArgumentException
+                && String.valueOf(failure.getMessage()).startsWith("Unexpected key set");
     }
 
     private synchronized void discard(Admin client) {
