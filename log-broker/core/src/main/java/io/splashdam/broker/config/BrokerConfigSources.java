@@ -39,6 +39,7 @@ public final class BrokerConfigSources {
 
     /** Variables of the launcher script and the JVM, which are not broker settings. */
     private static final Set<String> LAUNCHER_VARIABLES = Set.of(
+            "SPLASHDAM_APP_JAVA_OPTS",
             "SPLASHDAM_BOOTSTRAP",
             "SPLASHDAM_COMMAND_CONFIG",
             "SPLASHDAM_PROFILE",
