@@ -19,6 +19,7 @@ final class KeyTimeIndex {
 
     private final long bucketMs;
     private final long maxBytes;
+    private final boolean isHashed;
 
     /** A ring buffer of buckets, indexed by their numbers. A new bucket replaces an old one. */
     private final @Nullable TimeBucket[] ring;
@@ -31,16 +32,20 @@ final class KeyTimeIndex {
 
     private long coveredFromMs;
 
+    /** The bucket that was dropped last, whose memory the next one uses. */
+    private @Nullable TimeBucket spare;
+
     /**
      * Creates an empty index.
      *
      * @param spanMs the usual length of the time range of a query
-     * @param retentionMs how long entries are retained
      * @param maxBytes the size limit
      */
-    KeyTimeIndex(long spanMs, long retentionMs, long maxBytes) {
+    KeyTimeIndex(long spanMs, StoreShape shape, long maxBytes) {
+        long retentionMs = shape.retentionMs();
         this.bucketMs = Math.max(1, Math.max(spanMs, retentionMs / MAX_BUCKETS + 1));
         this.maxBytes = maxBytes;
+        this.isHashed = shape.retainsDuplicates() && bucketMs <= HashedBucket.MAX_INTERVAL_MS;
         long buckets = Math.min(2L * MAX_BUCKETS, retentionMs / bucketMs + 3);
         this.mask = Integer.highestOneBit((int) buckets - 1) * 2 - 1;
         this.ring = new TimeBucket[mask + 1];
@@ -75,21 +80,43 @@ final class KeyTimeIndex {
             return;
         }
         latest = Math.max(latest, number);
-        int place = (int) number & mask;
-        TimeBucket bucket = ring[place];
+        TimeBucket bucket = bucket(number);
         if (bucket == null) {
-            bucket = new TimeBucket();
-            ring[place] = bucket;
-        }
-        if (bucket.number() != number) {
-            bytes -= bucket.sizeBytes();
-            bucket.begin(number);
+            bucket = begin(number);
         }
         long before = bucket.sizeBytes();
         bucket.add(KeyBytes.hash(key, at, length), key, at, length, timeMs, second, isUnique);
         bytes += bucket.sizeBytes() - before;
         while (bytes > maxBytes) {
             dropOldest();
+        }
+    }
+
+    private TimeBucket begin(long number) {
+        drop(ring[(int) number & mask]);
+        TimeBucket bucket = spare != null ? spare : isHashed ? new HashedBucket(bucketMs) : new KeyedBucket();
+        spare = null;
+        bucket.begin(number);
+        ring[(int) number & mask] = bucket;
+        return bucket;
+    }
+
+    /** Drops the buckets that end before {@code timeMs}. */
+    void expire(long timeMs) {
+        long firstKept = timeMs / bucketMs;
+        for (long number = Math.max(coveredFromMs / bucketMs, latest - mask);
+                number < firstKept && number <= latest;
+                number++) {
+            drop(bucket(number));
+        }
+        coveredFrom(firstKept * bucketMs);
+    }
+
+    private void drop(@Nullable TimeBucket bucket) {
+        if (bucket != null) {
+            bytes -= bucket.sizeBytes();
+            ring[(int) bucket.number() & mask] = null;
+            spare = bucket;
         }
     }
 
@@ -104,14 +131,12 @@ final class KeyTimeIndex {
             throw new IllegalStateException("Expected buckets of " + bytes + " bytes, but found none");
         }
         coveredFromMs = Math.max(coveredFromMs, (oldest.number() + 1) * bucketMs);
-        bytes -= oldest.sizeBytes();
-        oldest.begin(TimeBucket.NONE);
+        drop(oldest);
     }
 
     /** Removes an entry of a key. */
     void remove(byte[] key, int at, int length, long timeMs, long second) {
-        TimeBucket bucket = bucket(timeMs / bucketMs);
-        if (bucket != null) {
+        if (bucket(timeMs / bucketMs) instanceof KeyedBucket bucket) {
             long before = bucket.sizeBytes();
             bucket.remove(KeyBytes.hash(key, at, length), key, at, length, timeMs, second);
             bytes += bucket.sizeBytes() - before;
@@ -130,7 +155,7 @@ final class KeyTimeIndex {
             if (bucket != null) {
                 int before = into.count();
                 bucket.find(hash, key, at, length, fromMs, toMs, into);
-                into.sort(before);
+                into.sortDistinct(before);
             }
         }
     }

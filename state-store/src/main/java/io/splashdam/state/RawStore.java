@@ -38,7 +38,7 @@ public final class RawStore {
     private final StoreSpec spec;
     private final int index;
     private final StateBackend backend;
-    private final long maxCacheBytes;
+    private final CacheLimit limit;
     private final StoreCache cache;
     private final StoreSegments storeSegments;
 
@@ -65,12 +65,12 @@ public final class RawStore {
     private byte[][] lookupKeys = new byte[16][];
     private byte[] @Nullable [] lookupValues = new byte[16][];
 
-    RawStore(StoreSpec spec, int index, StateBackend backend, long maxCacheBytes) {
-        this.cache = maxCacheBytes == 0 ? StoreCache.smallest() : new StoreCache();
+    RawStore(StoreSpec spec, int index, StateBackend backend, CacheSize size) {
+        this.cache = size.bytes() == 0 ? StoreCache.smallest() : new StoreCache();
         this.spec = spec;
         this.index = index;
         this.backend = backend;
-        this.maxCacheBytes = maxCacheBytes;
+        this.limit = new CacheLimit(size, spec.type() == StoreType.BuiltIn.PERSISTENT);
         this.storeSegments = new StoreSegments(this);
         this.external = backend.external(index);
         if (external != null) {
@@ -101,6 +101,7 @@ public final class RawStore {
         synchronized (lock()) {
             isOpen = false;
         }
+        limit.release();
     }
 
     /** Returns the lock that queries hold. It keeps them from seeing a change in progress. */
@@ -129,9 +130,9 @@ public final class RawStore {
         return backend.position(index);
     }
 
-    /** Returns the maximum size of the entries on the heap in bytes. */
-    long maxCacheBytes() {
-        return maxCacheBytes;
+    /** Returns the part of the cache that changes may fill. It depends on the settings only, so results may depend on it. */
+    long maxUncommittedBytes() {
+        return limit.uncommittedBytes();
     }
 
     /** Returns the segments of a window, session or versioned store. All views of the store share them. */
@@ -237,7 +238,11 @@ public final class RawStore {
     private byte @Nullable [] value(byte[] key) {
         int slot = cache.find(key, 0, key.length);
         if (slot < 0 || cache.valueLength(slot) == StoreCache.UNKNOWN) {
-            return backend.get(index, key, 0, key.length);
+            byte[] value = backend.get(index, key, 0, key.length);
+            if (value != null) {
+                limit.onFound();
+            }
+            return value;
         }
         return slotValue(slot);
     }
@@ -356,6 +361,7 @@ public final class RawStore {
         for (; sortedCount < cache.unwrittenCount(); sortedCount++) {
             int slot = cache.unwrittenSlot(sortedCount);
             sortedUnwritten.put(cache.key(slot), slot);
+            limit.onRangeQuery();
         }
         if (from != null && to != null && Arrays.compareUnsigned(from, to) > 0) {
             return new TreeMap<>(Arrays::compareUnsigned);
@@ -426,7 +432,7 @@ public final class RawStore {
 
     /** Returns how many entries may be read ahead at a time. More could exceed the limit of the entries on the heap. */
     public int readAheadLimit() {
-        return cache.valuesIn(maxCacheBytes);
+        return cache.valuesIn(limit.uncommittedBytes());
     }
 
     /**
@@ -458,6 +464,7 @@ public final class RawStore {
                 cache.fillAbsent(slot);
             } else {
                 cache.fill(slot, value);
+                limit.onFound();
             }
         }
     }
@@ -599,8 +606,21 @@ public final class RawStore {
 
     /** Returns true if the entries on the heap exceed their limit, so that a commit should follow soon. */
     public boolean isFull() {
-        long changesBytes = versionChanges == null ? 0 : versionChanges.sizeBytes();
-        return cache.sizeBytes() + changesBytes > maxCacheBytes;
+        return cache.dirtyBytes() + versionBytes() > limit.uncommittedBytes() || needsWrite();
+    }
+
+    /** Returns true if a commit alone does not make room. */
+    boolean needsWrite() {
+        return cache.sizeBytes() + versionBytes() > limit.bytes() || cache.unwrittenBytes() > limit.unwrittenBytes();
+    }
+
+    private long versionBytes() {
+        return versionChanges == null ? 0 : versionChanges.sizeBytes();
+    }
+
+    /** Lets the cache borrow memory, or return it. */
+    void adaptLimit() {
+        limit.adapt(cache.sizeBytes(), cache.count());
     }
 
     /**
@@ -614,8 +634,8 @@ public final class RawStore {
         }
         byte[] arena = cache.arena();
         byte[] below = deletedBelow;
-        for (int i = 0; i < cache.unwrittenCount(); i++) {
-            int slot = cache.unwrittenSlot(i);
+        for (long sorted : KeyOrder.ofUnwritten(cache)) {
+            int slot = (int) sorted;
             int length = cache.valueLength(slot);
             if (below != null && isBelow(below, slot)) {
                 // The range deletion below removes it.
@@ -674,8 +694,9 @@ public final class RawStore {
             clearSorted();
         }
         deletedBelow = null;
-        if (isFull()) {
-            cache.trim(maxCacheBytes / 2);
+        limit.onWritten();
+        if (needsWrite()) {
+            cache.trim(limit.bytes());
         }
     }
 

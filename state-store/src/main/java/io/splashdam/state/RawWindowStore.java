@@ -43,7 +43,7 @@ public final class RawWindowStore {
 
     /**
      * Keeps an index of the times of each key on the heap from now on, which makes {@link #find} fast
-     * (WindowStoreBenchmark). The index can use as many bytes as the store's entries on the heap, or what {@link
+     * (WindowStoreBenchmark). The index can use as many bytes as the store's uncommitted entries, or what {@link
      * StateStores#allowIndexBytes} allows. Windows that do not fit into it are read from the store.
      *
      * @param spanMs the usual length of the time range of a query

@@ -65,9 +65,10 @@ public final class SlotList {
     }
 
     /**
-     * Sorts the slots from {@code from} on by time. They are usually in reverse order, so the list is reversed first.
+     * Sorts the slots from {@code from} on by time, and removes repetitions. They are usually in reverse order, so the
+     * list is reversed first.
      */
-    void sort(int from) {
+    void sortDistinct(int from) {
         for (int low = from, high = count - 1; low < high; low++, high--) {
             swap(low, high);
         }
@@ -76,6 +77,13 @@ public final class SlotList {
                 swap(at - 1, at);
             }
         }
+        int kept = Math.min(count, from + 1);
+        for (int i = kept; i < count; i++) {
+            if (isAfter(i, kept - 1)) {
+                move(i, kept++);
+            }
+        }
+        count = kept;
     }
 
     private boolean isAfter(int one, int other) {

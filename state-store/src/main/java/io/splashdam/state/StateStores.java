@@ -42,17 +42,17 @@ public final class StateStores implements AutoCloseable {
     private long committedMs = StateBackend.NO_TIME;
     private boolean isCommitting;
 
-    /**
-     * Creates the stores on top of a backend.
-     *
-     * @param maxCacheBytes the maximum size of changed and recently used entries on the heap, which the stores share
-     *     equally
-     */
+    /** Creates the stores with a cache of a {@linkplain CacheSize#fixed fixed} size. */
     public StateStores(List<StoreSpec> specs, StateBackend backend, long maxCacheBytes) {
+        this(specs, backend, CacheSize.fixed(maxCacheBytes));
+    }
+
+    /** Creates the stores on top of a backend. They share the cache equally. */
+    public StateStores(List<StoreSpec> specs, StateBackend backend, CacheSize cache) {
         this.backend = backend;
         this.stores = new ArrayList<>(specs.size());
         for (StoreSpec spec : specs) {
-            stores.add(new RawStore(spec, stores.size(), backend, maxCacheBytes / specs.size()));
+            stores.add(new RawStore(spec, stores.size(), backend, cache.share(specs.size(), 0)));
         }
         for (RawStore store : stores) {
             ExternalStore external = store.external();
@@ -158,7 +158,11 @@ public final class StateStores implements AutoCloseable {
      * @param nowMs the time at which the stores were in sync with their changelogs, or {@link StateBackend#NO_TIME}
      */
     public void commit(Map<String, Long> moved, long nowMs) {
-        boolean isFull = isFull();
+        boolean needsWrite = false;
+        for (RawStore store : stores) {
+            store.adaptLimit();
+            needsWrite |= store.needsWrite();
+        }
         if (!isCommitting) {
             writeThrough();
             stores.forEach(RawStore::onCommitted);
@@ -170,7 +174,7 @@ public final class StateStores implements AutoCloseable {
             external.onCommitted(next == null ? external.position() : next, nowMs);
         });
         committedMs = nowMs;
-        if (isFull && !hasUncommitted()) {
+        if (needsWrite && !hasUncommitted()) {
             write(nowMs);
         }
     }
@@ -242,7 +246,7 @@ public final class StateStores implements AutoCloseable {
         int index = indexOf(store);
         // A store remembers its segments, which a later restoration would make wrong. Each query therefore gets its
         // own.
-        return query.apply(new RawStore(stores.get(index).spec(), index, backend, 0));
+        return query.apply(new RawStore(stores.get(index).spec(), index, backend, CacheSize.fixed(0)));
     }
 
     /** Begins a write that restores entries directly in the backend. There may be no uncommitted changes. */

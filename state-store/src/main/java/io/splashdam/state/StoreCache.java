@@ -80,6 +80,8 @@ final class StoreCache {
     private int dirtyCount;
     private int[] unwritten = new int[FIRST_SLOTS];
     private int unwrittenCount;
+    private long dirtyBytes;
+    private long unwrittenBytes;
     private boolean keepsCommittedValues;
     private int[] unknown = new int[64];
     private int unknownCount;
@@ -229,7 +231,7 @@ final class StoreCache {
 
     private int newSlot(byte[] bytes, int at, int length) {
         if ((slots << SLOT_SHIFT) == fields.length) {
-            fields = Arrays.copyOf(fields, 2 * fields.length);
+            fields = Arrays.copyOf(fields, (slots + slots / 2 + 1) << SLOT_SHIFT);
         }
         int slot = slots++;
         int from = allocate(length + usualValueCapacity);
@@ -343,6 +345,10 @@ final class StoreCache {
                 fields[fieldsAt + VALUE_AT] = allocate(alignedBytes);
             }
             fields[fieldsAt + VALUE_CAPACITY] = alignedBytes;
+            if (isDirty(slot)) {
+                dirtyBytes += alignedBytes - present;
+                unwrittenBytes += alignedBytes - present;
+            }
             usualValueCapacity = Math.min(alignedBytes, MAX_USUAL_VALUE_CAPACITY);
             maxValueCapacity = Math.max(maxValueCapacity, alignedBytes);
         }
@@ -362,11 +368,14 @@ final class StoreCache {
                 dirty = Arrays.copyOf(dirty, dirtyCount * 2);
             }
             dirty[dirtyCount++] = slot;
+            int entryBytes = ENTRY_BYTES + keyLength(slot) + fields[(slot << SLOT_SHIFT) + VALUE_CAPACITY];
+            dirtyBytes += entryBytes;
             if ((marks & UNWRITTEN) == 0) {
                 if (unwrittenCount == unwritten.length) {
                     unwritten = Arrays.copyOf(unwritten, unwrittenCount * 2);
                 }
                 unwritten[unwrittenCount++] = slot;
+                unwrittenBytes += entryBytes;
             }
         }
     }
@@ -431,6 +440,7 @@ final class StoreCache {
             fields[(dirty[i] << SLOT_SHIFT) + MARKS] &= ~DIRTY;
         }
         dirtyCount = 0;
+        dirtyBytes = 0;
     }
 
     int unwrittenCount() {
@@ -447,6 +457,24 @@ final class StoreCache {
             fields[(unwritten[i] << SLOT_SHIFT) + MARKS] &= ~UNWRITTEN;
         }
         unwrittenCount = 0;
+        unwrittenBytes = 0;
+    }
+
+    long dirtyBytes() {
+        return dirtyBytes;
+    }
+
+    long unwrittenBytes() {
+        return unwrittenBytes;
+    }
+
+    int count() {
+        return slots;
+    }
+
+    /** Returns the size of the large arrays, including their unused parts. */
+    long allocatedBytes() {
+        return arena.length + (long) fields.length * Integer.BYTES + (long) table.length * Long.BYTES;
     }
 
     long sizeBytes() {
@@ -459,84 +487,88 @@ final class StoreCache {
         slots = 0;
         used = 0;
         dirtyCount = 0;
+        dirtyBytes = 0;
         unwrittenCount = 0;
+        unwrittenBytes = 0;
         unknownCount = 0;
     }
 
     /**
-     * Drops entries that have not been used since the last call. If the others exceed {@code keepBytes}, the oldest of
-     * them are dropped as well. All slots become invalid. No entry may be unwritten or unknown.
+     * Drops entries that have not been used since the last call. If the others exceed half of {@code maxBytes}, the
+     * oldest of them are dropped as well. All slots become invalid. No entry may be unwritten or unknown.
      */
-    synchronized void trim(long keepBytes) {
+    synchronized void trim(long maxBytes) {
         if (unwrittenCount > 0 || unknownCount > 0) {
             throw new IllegalStateException("Expected nothing unwritten or unknown before a trim, but found "
                     + unwrittenCount + " unwritten and " + unknownCount + " unknown entries");
         }
-        StoreCache kept = newWithSameCapacity(2 * keepBytes);
-        kept.usualValueCapacity = usualValueCapacity;
-        for (int slot = firstToKeep(keepBytes); slot < slots; slot++) {
-            if ((fields[(slot << SLOT_SHIFT) + MARKS] & RECENTLY_USED) != 0) {
-                kept.copyFrom(this, slot);
+        int first = slots;
+        int keptCount = 0;
+        int keptBytes = 0;
+        while (first > 0 && keptBytes + (long) keptCount * ENTRY_BYTES < maxBytes / 2) {
+            if (isRecentlyUsed(--first)) {
+                keptCount++;
+                keptBytes += keyLength(first) + neededCapacity(first);
             }
         }
-        kept.clearUnknown();
-        replaceWith(kept);
+        byte[] kept = new byte[keptBytes];
+        moveRecentlyUsed(first, kept);
+        if (allocatedBytes() > 2 * Math.max(FIRST_ARENA_BYTES, maxBytes)) {
+            shrinkTo(kept);
+        } else {
+            // New arrays for each trim would make the collector enlarge the heap.
+            System.arraycopy(kept, 0, arena, 0, used);
+            Arrays.fill(table, 0L);
+        }
+        for (int slot = 0; slot < slots; slot++) {
+            addToTable((long) KeyBytes.hash(arena, keyAt(slot), keyLength(slot)) << 32 | (slot + 1));
+        }
     }
 
-    /**
-     * Returns an empty instance with the same capacity, which therefore does not have to grow again. If this instance
-     * is much larger than {@code usualBytes}, the new one has the initial capacity.
-     */
-    private StoreCache newWithSameCapacity(long usualBytes) {
-        return arena.length > Math.max(FIRST_ARENA_BYTES, 2 * usualBytes)
-                ? new StoreCache()
-                : new StoreCache(table.length, fields.length, arena.length);
+    private boolean isRecentlyUsed(int slot) {
+        return (fields[(slot << SLOT_SHIFT) + MARKS] & RECENTLY_USED) != 0;
     }
 
-    private int firstToKeep(long keepBytes) {
-        int slot = slots;
-        for (long bytes = 0; slot > 0 && bytes < keepBytes; slot--) {
-            int fieldsAt = (slot - 1) << SLOT_SHIFT;
-            if ((fields[fieldsAt + MARKS] & RECENTLY_USED) != 0) {
-                bytes += ENTRY_BYTES + fields[fieldsAt + KEY_LENGTH] + Math.max(0, fields[fieldsAt + VALUE_LENGTH]);
+    private int neededCapacity(int slot) {
+        return (Math.max(0, valueLength(slot)) + 7) & ~7;
+    }
+
+    /** Gives the lowest slots to the recently used entries from {@code first} on, and copies their bytes. */
+    private void moveRecentlyUsed(int first, byte[] into) {
+        int end = slots;
+        slots = 0;
+        used = 0;
+        for (int slot = first; slot < end; slot++) {
+            if (isRecentlyUsed(slot)) {
+                int valueAt = used + keyLength(slot);
+                System.arraycopy(arena, keyAt(slot), into, used, keyLength(slot));
+                System.arraycopy(arena, valueAt(slot), into, valueAt, Math.max(0, valueLength(slot)));
+                int fieldsAt = slots++ << SLOT_SHIFT;
+                fields[fieldsAt + KEY_AT] = used;
+                fields[fieldsAt + KEY_LENGTH] = keyLength(slot);
+                fields[fieldsAt + VALUE_AT] = valueAt;
+                fields[fieldsAt + VALUE_LENGTH] = valueLength(slot);
+                fields[fieldsAt + VALUE_CAPACITY] = neededCapacity(slot);
+                fields[fieldsAt + MARKS] = 0;
+                fields[fieldsAt + BEFORE_AT] = 0;
+                used = valueAt + neededCapacity(slot);
             }
         }
-        return slot;
     }
 
-    private void copyFrom(StoreCache from, int slot) {
-        int copy = slot(
-                from.arena, from.fields[(slot << SLOT_SHIFT) + KEY_AT], from.fields[(slot << SLOT_SHIFT) + KEY_LENGTH]);
-        fields[(copy << SLOT_SHIFT) + MARKS] = 0;
-        int length = from.fields[(slot << SLOT_SHIFT) + VALUE_LENGTH];
-        if (length >= 0) {
-            ensureValueCapacity(copy, length);
-            System.arraycopy(
-                    from.arena,
-                    from.fields[(slot << SLOT_SHIFT) + VALUE_AT],
-                    arena,
-                    fields[(copy << SLOT_SHIFT) + VALUE_AT],
-                    length);
-        }
-        fields[(copy << SLOT_SHIFT) + VALUE_LENGTH] = length;
-    }
-
-    private void replaceWith(StoreCache kept) {
-        table = kept.table;
-        fields = kept.fields;
-        slots = kept.slots;
-        arena = kept.arena;
-        used = kept.used;
-        dirty = kept.dirty;
-        unwritten = kept.unwritten;
-        unknown = kept.unknown;
+    private void shrinkTo(byte[] kept) {
+        arena = kept;
+        fields = Arrays.copyOf(fields, slots << SLOT_SHIFT);
+        table = new long[4 * Integer.highestOneBit(slots + 1)];
+        dirty = new int[FIRST_SLOTS];
+        unwritten = new int[FIRST_SLOTS];
     }
 
     private int allocate(int bytes) {
         int at = used;
         long end = (long) at + bytes;
         if (end > arena.length) {
-            long size = Math.min(Integer.MAX_VALUE - 8L, Math.max(end, 2L * arena.length));
+            long size = Math.min(Integer.MAX_VALUE - 8L, Math.max(end, 3L * arena.length / 2));
             if (end > size) {
                 throw new StateException("A store contains more than 2 GiB of uncommitted entries. Reduce"
                         + " statestore.cache.max.bytes or commit.interval.ms to commit earlier");
@@ -550,15 +582,19 @@ final class StoreCache {
     private void growTable() {
         long[] old = table;
         table = new long[old.length * 2];
-        int mask = table.length - 1;
         for (long entry : old) {
             if (entry != 0) {
-                int probe = (int) (entry >>> 32) & mask;
-                while (table[probe] != 0) {
-                    probe = (probe + 1) & mask;
-                }
-                table[probe] = entry;
+                addToTable(entry);
             }
         }
+    }
+
+    private void addToTable(long entry) {
+        int mask = table.length - 1;
+        int probe = (int) (entry >>> 32) & mask;
+        while (table[probe] != 0) {
+            probe = (probe + 1) & mask;
+        }
+        table[probe] = entry;
     }
 }

@@ -41,7 +41,7 @@ final class StoreSegments {
     StoreSegments(RawStore store) {
         this.store = store;
         this.shape = store.spec().shape();
-        this.maxIndexBytes = store.maxCacheBytes();
+        this.maxIndexBytes = store.maxUncommittedBytes();
     }
 
     /**
@@ -64,7 +64,7 @@ final class StoreSegments {
     /** Implements {@link RawStore#keepExpired}. */
     void keepExpired() {
         reset();
-        expired = new ExpiredSegments(store.maxCacheBytes());
+        expired = new ExpiredSegments(store.maxUncommittedBytes());
     }
 
     /** Called before the value of a slot changes. The length of a missing value is negative. */
@@ -144,6 +144,9 @@ final class StoreSegments {
         if (timeMs > streamTimeMs) {
             streamTimeMs = timeMs;
             deleteBefore(expired == null ? firstLive() : expired.firstToKeep(firstLive()));
+            if (index != null) {
+                index.expire(minRetainedMs());
+            }
         }
     }
 
@@ -183,7 +186,7 @@ final class StoreSegments {
         firstKept = 0;
         sequence = -1;
         index = null;
-        expired = expired == null ? null : new ExpiredSegments(store.maxCacheBytes());
+        expired = expired == null ? null : new ExpiredSegments(store.maxUncommittedBytes());
     }
 
     /** Keeps an index of the times of each key on the heap from now on; see {@link KeyTimeIndex}. */
@@ -207,7 +210,7 @@ final class StoreSegments {
     KeyTimeIndex index() {
         KeyTimeIndex present = index;
         if (present == null && indexedSpanMs >= 0) {
-            present = new KeyTimeIndex(indexedSpanMs, shape.retentionMs(), maxIndexBytes);
+            present = new KeyTimeIndex(indexedSpanMs, shape, maxIndexBytes);
             fill(present);
             index = present;
         }

@@ -1,7 +1,11 @@
 package io.splashdam.state.rocksdb;
 
 import io.splashdam.state.ByteSink;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Encodes a write batch on the heap in RocksDB's own format. A commit with many entries therefore needs only one native
@@ -22,17 +26,18 @@ final class BatchEncoder {
     private static final byte DELETE_IN_FAMILY = 0x04;
     private static final byte DELETE_RANGE_IN_FAMILY = 0x0E;
 
-    private final ByteSink sink = new ByteSink(64 * 1024);
+    /** A batch is collected in parts of about this size, so that no large buffer remains for each task. */
+    private static final int PART_BYTES = 32 * 1024;
+
+    private final List<byte[]> parts = new ArrayList<>();
+    private final ByteSink sink = new ByteSink(2 * PART_BYTES);
+    private int partsBytes;
     private int count;
 
-    BatchEncoder() {
-        clear();
-    }
-
     void clear() {
+        parts.clear();
         sink.clear();
-        sink.writeLong(0L);
-        sink.writeInt(0);
+        partsBytes = 0;
         count = 0;
     }
 
@@ -41,7 +46,7 @@ final class BatchEncoder {
     }
 
     int sizeBytes() {
-        return sink.size();
+        return HEADER_BYTES + partsBytes + sink.size();
     }
 
     void put(int family, byte[] key, int keyAt, int keyLength, byte[] value, int valueAt, int valueLength) {
@@ -51,7 +56,7 @@ final class BatchEncoder {
         sink.write(key, keyAt, keyLength);
         sink.writeUnsignedVarint(valueLength);
         sink.write(value, valueAt, valueLength);
-        count++;
+        endChange();
     }
 
     void delete(int family, byte[] key, int keyAt, int keyLength) {
@@ -59,7 +64,7 @@ final class BatchEncoder {
         sink.writeUnsignedVarint(family);
         sink.writeUnsignedVarint(keyLength);
         sink.write(key, keyAt, keyLength);
-        count++;
+        endChange();
     }
 
     void deleteRange(int family, byte[] from, byte[] to) {
@@ -69,15 +74,22 @@ final class BatchEncoder {
         sink.write(from, 0, from.length);
         sink.writeUnsignedVarint(to.length);
         sink.write(to, 0, to.length);
+        endChange();
+    }
+
+    private void endChange() {
         count++;
+        if (sink.size() >= PART_BYTES) {
+            parts.add(Arrays.copyOf(sink.array(), sink.size()));
+            partsBytes += sink.size();
+            sink.clear();
+        }
     }
 
     byte[] encoded() {
-        byte[] bytes = Arrays.copyOf(sink.array(), sink.size());
-        int reversed = Integer.reverseBytes(count);
-        for (int i = 0; i < Integer.BYTES; i++) {
-            bytes[HEADER_BYTES - 1 - i] = (byte) (reversed >>> (8 * i));
-        }
-        return bytes;
+        ByteBuffer batch = ByteBuffer.allocate(sizeBytes()).order(ByteOrder.LITTLE_ENDIAN);
+        batch.putLong(0L).putInt(count);
+        parts.forEach(batch::put);
+        return batch.put(sink.array(), 0, sink.size()).array();
     }
 }

@@ -143,7 +143,6 @@ public final class AppThreads {
             threads.addAll(new StandaloneThreads(watch, context, openStores, election).create(listener));
             usePlan(watch.plan());
         }
-        context.checkCacheSize(threads.size());
         if (!isInGroup && election == null) {
             endPresence = logClient.showPresence(config.applicationId());
         }

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.state.CachePool;
+import io.splashdam.state.CacheSize;
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.engine.kafka.KafkaClients;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
@@ -21,8 +23,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds what all threads of an instance share from its creation on. Thread-safe.
@@ -40,8 +40,6 @@ public record InstanceContext(
         InstantSource clock,
         boolean waitsForCluster,
         AtomicReference<Exchange> chosenExchange) {
-    private static final Logger log = LoggerFactory.getLogger(InstanceContext.class);
-
     /** Returns the context of an instance that connects to {@code bootstrap.servers}. */
     public static InstanceContext connecting(
             AppSettings settings, @Nullable KafkaClientSupplier supplier, InstantSource clock) {
@@ -122,20 +120,14 @@ public record InstanceContext(
                 settings.handlers(),
                 metrics,
                 settings.offsetReset(),
-                Math.min(maxShareBytes(), settings.maxCacheBytes() / threadCount),
+                cacheSize(threadCount),
                 Math.min(maxShareBytes(), settings.number("commit.max.bytes")));
     }
 
-    /** Logs a warning if that many threads cannot use the whole cache. */
-    void checkCacheSize(int threadCount) {
-        if (threadCount > 0 && settings.maxCacheBytes() / threadCount > maxShareBytes()) {
-            log.warn(
-                    "{}: of statestore.cache.max.bytes={}, a thread can use only {} bytes, because its changes must fit"
-                            + " into one transaction. Set the broker's uncommitted.max.bytes to four times the cache of a thread",
-                    applicationId(),
-                    settings.maxCacheBytes(),
-                    maxShareBytes());
-        }
+    private CacheSize cacheSize(int threadCount) {
+        long bytes = settings.maxCacheBytes() / threadCount;
+        return new CacheSize(
+                bytes, Math.min(maxShareBytes(), bytes), settings.isCacheSizeGiven() ? null : CachePool.OF_PROCESS);
     }
 
     /**

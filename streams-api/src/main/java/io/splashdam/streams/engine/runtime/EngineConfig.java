@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.config.NumericSetting;
+import io.splashdam.state.CacheSize;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.metrics.AppMetrics;
@@ -18,7 +19,7 @@ import java.util.Objects;
  * @param exchange how records with new keys reach the tasks that own these keys
  * @param purgeIntervalMs how often processed records of repartition topics and expired ones of changelogs are deleted
  * @param handlers decide what happens to records that cannot be read, processed or written
- * @param maxCacheBytes the heap size for changed and recently used entries of all stores; with 0, tables forward every
+ * @param cache the heap size for changed and recently used entries of all stores; with 0, tables forward every
  *     update
  * @param maxCommitBytes a commit begins early when its outputs have reached this size
  */
@@ -32,7 +33,7 @@ public record EngineConfig(
         ExceptionHandlers handlers,
         AppMetrics metrics,
         OffsetReset offsetReset,
-        long maxCacheBytes,
+        CacheSize cache,
         long maxCommitBytes) {
 
     /** Returns a copy with other exception handlers. */
@@ -47,7 +48,7 @@ public record EngineConfig(
                 others,
                 metrics,
                 offsetReset,
-                maxCacheBytes,
+                cache,
                 maxCommitBytes);
     }
 
@@ -63,7 +64,7 @@ public record EngineConfig(
                 handlers,
                 metrics,
                 offsetReset,
-                maxCacheBytes,
+                cache,
                 maxCommitBytes);
     }
 
@@ -87,13 +88,13 @@ public record EngineConfig(
                 ExceptionHandlers.failing(),
                 AppMetrics.unreported(true),
                 offsetReset,
-                maxCacheBytes,
+                CacheSize.fixed(maxCacheBytes),
                 maxCommitBytes);
     }
 
     /** Returns true if tables forward only the last value of each key per commit. */
     public boolean isCaching() {
-        return maxCacheBytes > 0;
+        return cache.bytes() > 0;
     }
 
     /** Returns {@code max.task.idle.ms}: how long a task waits for an empty partition. */

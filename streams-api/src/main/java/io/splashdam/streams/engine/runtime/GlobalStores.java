@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.CacheSize;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
@@ -177,7 +178,8 @@ public final class GlobalStores implements AutoCloseable {
                 store -> topology.storeTopic(applicationId, store),
                 opener,
                 StoreEnvironment.Recovery.ALWAYS_WIPE);
-        StateStores stores = TaskBackends.open(specs, ofStore, persistent -> opener.open(id, persistent), CACHE_BYTES);
+        StateStores stores = TaskBackends.open(
+                specs, ofStore, persistent -> opener.open(id, persistent), CacheSize.fixed(CACHE_BYTES));
         try {
             TaskBuilder.Environment environment = new TaskBuilder.Environment(
                     applicationId,

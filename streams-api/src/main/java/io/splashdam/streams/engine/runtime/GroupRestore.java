@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.CacheSize;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -28,12 +29,12 @@ record GroupRestore(
                 .filter(part -> !part.stores().isEmpty())
                 .mapToLong(part -> partitions(part, isAssigned).count())
                 .sum();
-        long cacheBytes = taskStores.cacheBytes(statefulTasks);
+        CacheSize cache = taskStores.cacheSize(statefulTasks);
         wiring.addLocalPartitions(group);
         for (int i = group.size() - 1; i >= 0; i--) {
             SubTopology part = group.get(i);
             taskStores.createChangelogs(part);
-            partitions(part, isAssigned).forEach(partition -> buildRestored(part, partition, cacheBytes, nowMs));
+            partitions(part, isAssigned).forEach(partition -> buildRestored(part, partition, cache, nowMs));
         }
         List<Task> upstreamFirst = new ArrayList<>();
         for (SubTopology part : group) {
@@ -48,8 +49,8 @@ record GroupRestore(
                 .filter(isAssigned);
     }
 
-    private void buildRestored(SubTopology part, int partition, long cacheBytes, long nowMs) {
-        StateStores opened = taskStores.open(part, partition, cacheBytes);
+    private void buildRestored(SubTopology part, int partition, CacheSize cache, long nowMs) {
+        StateStores opened = taskStores.open(part, partition, cache);
         try {
             if (opened != null) {
                 storeFlush.onChanged(taskStores.restore(part, partition, opened, nowMs, committedOffsets, () -> false));

@@ -230,7 +230,7 @@ public final class StateUpdater implements AutoCloseable {
                 stores = taskStores.open(
                         layout.part(task),
                         task.partition(),
-                        taskStores.cacheBytes(layout.stateful().size()));
+                        taskStores.cacheSize(layout.stateful().size()));
             } catch (RuntimeException e) {
                 opener.release(task);
                 throw e;

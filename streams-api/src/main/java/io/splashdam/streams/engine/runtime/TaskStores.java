@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.CacheSize;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogReader;
@@ -49,8 +50,8 @@ final class TaskStores {
     }
 
     /** Returns the heap size that each of the tasks with stores may use. */
-    long cacheBytes(long statefulTasks) {
-        return Math.max(MIN_TASK_CACHE_BYTES, config.maxCacheBytes() / Math.max(1, statefulTasks));
+    CacheSize cacheSize(long statefulTasks) {
+        return config.cache().share(Math.max(1, statefulTasks), MIN_TASK_CACHE_BYTES);
     }
 
     void createChangelogs(SubTopology part) {
@@ -75,7 +76,7 @@ final class TaskStores {
 
     /** Opens the existing stores of a task. Returns null if the sub-topology has no stores. */
     @Nullable
-    StateStores open(SubTopology part, int partition, long cacheBytes) {
+    StateStores open(SubTopology part, int partition, CacheSize cache) {
         if (part.stores().isEmpty()) {
             return null;
         }
@@ -93,8 +94,7 @@ final class TaskStores {
                         .orElseGet(() -> EngineConfig.changelogTopic(config.applicationId(), store)),
                 opener,
                 isWiped ? StoreEnvironment.Recovery.WIPE : StoreEnvironment.Recovery.REPLAY);
-        StateStores stores =
-                TaskBackends.open(part.stores(), environment, specs -> opener.open(task, specs), cacheBytes);
+        StateStores stores = TaskBackends.open(part.stores(), environment, specs -> opener.open(task, specs), cache);
         int tasks = taskPlan.partitions().values().stream()
                 .mapToInt(Integer::intValue)
                 .sum();

@@ -208,6 +208,11 @@ public final class AppSettings {
         return number(hasOldName ? "cache.max.bytes.buffering" : "statestore.cache.max.bytes");
     }
 
+    /** Returns true if the application has chosen the size of the cache, which then does not grow. */
+    public boolean isCacheSizeGiven() {
+        return given.containsKey("statestore.cache.max.bytes") || given.containsKey("cache.max.bytes.buffering");
+    }
+
     /** Returns {@code state.dir}. By default, the state of an embedded application is in the directory of its broker. */
     public Path stateDirectory(LogClient logClient) {
         HostBroker host = logClient.host();

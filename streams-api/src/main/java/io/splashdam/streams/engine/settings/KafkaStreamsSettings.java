@@ -68,9 +68,10 @@ final class KafkaStreamsSettings extends SettingTable {
                         + " class.");
         define("statestore.cache.max.bytes", Type.LONG, Profile.ACTIVE.cacheBytes(), atLeast(0))
                 .means("The heap for entries of stores, which lets tables emit only the last update of a key in each"
-                        + " commit. With 0 they emit every update. If embedded, each thread uses at most a quarter of"
-                        + " the broker's `uncommitted.max.bytes`. Joins, sessions and sliding windows may use as much"
-                        + " again, or a sixteenth of the heap, for an index.");
+                        + " commit. With 0 they emit every update. Unless it is set, stores that need more share"
+                        + " [up to a quarter of the heap](adr/0092-caches-borrow-from-the-heap.md)."
+                        + " Joins, sessions and sliding windows may use as much as uncommitted changes, or a sixteenth"
+                        + " of the heap, for an index.");
         define(
                         "topology.optimization",
                         Type.STRING,

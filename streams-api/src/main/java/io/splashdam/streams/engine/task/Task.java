@@ -350,7 +350,7 @@ public final class Task implements AutoCloseable {
 
     /**
      * Appends all changes since the last commit to the changelogs: the last value of each key, or every version in a
-     * versioned store. Returns the number of changes.
+     * versioned store. Returns the number of changes, also of stores without a changelog, which need a flush too.
      */
     public int writeChangelogs() {
         int changes = 0;
@@ -360,10 +360,8 @@ public final class Task implements AutoCloseable {
                 Outputs.TopicOutput changelog = changelogs.get(store.name());
                 if (changelog != null) {
                     writeChangelog(store, changelog);
-                    changes += store.dirtyCount();
-                } else if (store.spec().sourceTopic() != null) {
-                    changes += store.dirtyCount();
                 }
+                changes += store.dirtyCount();
             }
         }
         lastPunctuationMs = TaskProgress.NONE;

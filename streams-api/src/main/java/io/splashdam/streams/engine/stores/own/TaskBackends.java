@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.stores.own;
 
+import io.splashdam.state.CacheSize;
 import io.splashdam.state.MixedBackend;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
@@ -48,9 +49,9 @@ public final class TaskBackends {
             List<StoreSpec> specs,
             StoreEnvironment environment,
             Function<List<StoreSpec>, StateBackend> disk,
-            long cacheBytes) {
+            CacheSize cache) {
         TaskBackends backends = new TaskBackends(specs, environment);
-        return new StateStores(backends.specs, backends.open(disk), cacheBytes);
+        return new StateStores(backends.specs, backends.open(disk), cache);
     }
 
     private StoreSpec resolved(StoreSpec spec) {

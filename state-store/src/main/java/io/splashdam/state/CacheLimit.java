@@ -1,0 +1,101 @@
+package io.splashdam.state;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how large the cache of one store may be (ADR 92).
+ *
+ * <pre>
+ *   uncommitted entries  ⊆  unwritten entries  ⊆  all entries
+ *   fit into a transaction   are written in one pause   fit into the heap
+ * </pre>
+ *
+ * <p>Owned by the task's thread. Queries call {@link #onFound} and {@link #onRangeQuery} too. These are only hints, so
+ * an update may be lost.
+ */
+final class CacheLimit {
+    /** The entries are in one array, which needs room to grow. */
+    private static final long MAX_BYTES = 1L << 30;
+
+    /** Limits the pause in which a cache is copied. */
+    private static final long MAX_BORROWED_BYTES = 256L << 20;
+
+    /** Limits the pause in which all stores of a thread are written. */
+    private static final int MAX_UNWRITTEN_COMMITS = 8;
+
+    /** Limits the copies that a write or a range query makes of one store. */
+    private static final long MAX_UNWRITTEN_BYTES = 32L << 20;
+
+    /** A full cache grows if one of so many entries had to be read from the backend. New keys gain nothing from it. */
+    private static final int ENTRIES_PER_FOUND = 8;
+
+    /** Range queries sort and copy the unwritten entries, so that many writes after one of them are small. */
+    private static final int SMALL_WRITES = 256;
+
+    private final long ownBytes;
+    private final long uncommittedBytes;
+    private final long unwrittenBytes;
+    private final @Nullable CachePool pool;
+    private long wantedBytes;
+    private long found;
+    private int smallWritesLeft;
+
+    /** @param mayBorrow false if the backend is on the heap too, or belongs to the application */
+    CacheLimit(CacheSize size, boolean mayBorrow) {
+        this.ownBytes = Math.min(MAX_BYTES, size.bytes());
+        this.uncommittedBytes = size.uncommittedBytes();
+        this.unwrittenBytes = Math.max(
+                uncommittedBytes,
+                MAX_UNWRITTEN_COMMITS * Math.min(uncommittedBytes, MAX_UNWRITTEN_BYTES / MAX_UNWRITTEN_COMMITS));
+        this.pool = mayBorrow ? size.pool() : null;
+    }
+
+    long bytes() {
+        return pool == null || wantedBytes == 0 ? ownBytes : ownBytes + Math.min(wantedBytes, pool.maxShareBytes());
+    }
+
+    long unwrittenBytes() {
+        return smallWritesLeft > 0 ? uncommittedBytes : unwrittenBytes;
+    }
+
+    long uncommittedBytes() {
+        return uncommittedBytes;
+    }
+
+    /** Called when an entry was not in the cache, but in the backend. */
+    void onFound() {
+        found++;
+    }
+
+    void onRangeQuery() {
+        smallWritesLeft = SMALL_WRITES;
+    }
+
+    void onWritten() {
+        smallWritesLeft = Math.max(0, smallWritesLeft - 1);
+    }
+
+    /** Adapts the limit to the cache at a commit. */
+    void adapt(long usedBytes, int entries) {
+        if (pool == null) {
+            return;
+        }
+        if (wantedBytes > 0 && pool.heap() == HeapState.SCARCE) {
+            release();
+        } else if (usedBytes > bytes()) {
+            if (found * ENTRIES_PER_FOUND >= entries && pool.heap() == HeapState.FREE) {
+                wantedBytes = Math.min(MAX_BORROWED_BYTES, 2 * bytes() - ownBytes);
+                pool.request(this, wantedBytes);
+            }
+            found = 0;
+        }
+    }
+
+    /** Returns what has been borrowed. */
+    void release() {
+        if (pool != null && wantedBytes > 0) {
+            wantedBytes = 0;
+            pool.request(this, 0);
+        }
+    }
+}
