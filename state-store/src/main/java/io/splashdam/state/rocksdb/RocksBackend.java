@@ -224,16 +224,21 @@ public final class RocksBackend implements StateBackend {
 
     @Override
     public void multiGet(int store, byte[][] keys, byte[] @Nullable [] values, int count) {
-        if (count == 1) {
-            values[0] = get(store, keys[0], 0, keys[0].length);
+        // A lookup of several keys has to repeat the missing ones, so it begins only after a key has been found.
+        int next = 0;
+        for (boolean isFound = false; next < count && !isFound; next++) {
+            values[next] = get(store, keys[next], 0, keys[next].length);
+            isFound = values[next] != null;
+        }
+        if (next == count) {
             return;
         }
         try {
-            List<byte[]> requested = Arrays.asList(keys).subList(0, count);
-            List<byte[]> found =
-                    database.multiGetAsList(options.read, Collections.nCopies(count, families[store]), requested);
-            for (int i = 0; i < count; i++) {
-                byte[] value = found.get(i);
+            List<byte[]> requested = Arrays.asList(keys).subList(next, count);
+            List<byte[]> found = database.multiGetAsList(
+                    options.read, Collections.nCopies(count - next, families[store]), requested);
+            for (int i = next; i < count; i++) {
+                byte[] value = found.get(i - next);
                 // RocksDB's Java API also returns null for a key whose block cannot be read.
                 values[i] = value != null ? value : database.get(families[store], options.read, keys[i]);
             }
@@ -310,6 +315,11 @@ public final class RocksBackend implements StateBackend {
      */
     @Override
     public void discard(int store) {
+        if (positions[store] == NO_POSITION && isEmpty(store)) {
+            // Only the format of a new store has to become durable.
+            flush();
+            return;
+        }
         try {
             database.delete(meta, options.write, positionKeys[store]);
             positions[store] = NO_POSITION;
@@ -325,6 +335,12 @@ public final class RocksBackend implements StateBackend {
         } catch (RocksDBException e) {
             throw DatabaseFailure.whileWriting(
                     directory, "Emptying store " + specs.get(store).name(), e);
+        }
+    }
+
+    private boolean isEmpty(int store) {
+        try (StateCursor entries = range(store, null, null)) {
+            return !entries.next();
         }
     }
 

@@ -21,7 +21,12 @@ import org.rocksdb.WriteOptions;
 final class RocksOptions implements AutoCloseable {
     private static final long MEMTABLE_BYTES = 16L << 20;
     private static final double BLOOM_BITS_PER_KEY = 10;
-    private static final double MEMTABLE_BLOOM_RATIO = 0.02;
+
+    // Each column family takes its filter and its first block from the memory that all memtables share. Larger ones
+    // leave no room for entries, so that each write causes a flush. See "Large state" in docs/performance-notes.md.
+    private static final double MEMTABLE_BLOOM_RATIO = 0.004;
+    private static final long MEMTABLE_BLOCK_BYTES = 64 * 1024;
+
     private static final int BLOCK_BYTES = 8 * 1024;
     private static final int ALL_FILES = -1;
     private static final int MIN_OPEN_FILES = 32;
@@ -55,6 +60,7 @@ final class RocksOptions implements AutoCloseable {
                 .setMaxOpenFiles(maxOpenFiles());
         store = new ColumnFamilyOptions()
                 .setWriteBufferSize(MEMTABLE_BYTES)
+                .setArenaBlockSize(MEMTABLE_BLOCK_BYTES)
                 .setMemtableWholeKeyFiltering(true)
                 .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_RATIO)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
