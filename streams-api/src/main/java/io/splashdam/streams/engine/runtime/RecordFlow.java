@@ -178,11 +178,14 @@ final class RecordFlow {
     private int process(ConnectedTasks group, long nowMs) {
         int records = 0;
         group.order().refresh(nowMs);
-        while (!isTurnOver && group.next() != null) {
+        // Full stores do not end the turn, so that one commit makes room in the stores of several tasks.
+        boolean isFull = false;
+        while (!isTurnOver && !isFull && group.next() != null) {
             records += processRun(group);
             drainExchanges();
             advanceWatermarks.accept(group.tasks());
-            isTurnOver |= turn.isOver() || areOutputsFull.getAsBoolean() || areStoresFull(group.tasks());
+            isTurnOver |= turn.isOver() || areOutputsFull.getAsBoolean();
+            isFull = areStoresFull(group.tasks());
         }
         for (InputQueue queue : group.queues()) {
             report(queue, nowMs);
@@ -201,10 +204,8 @@ final class RecordFlow {
             }
             queue.processNext();
             records++;
-            isTurnOver = turn.isOver()
-                    || areOutputsFull.getAsBoolean()
-                    || queue.task().isFull();
-            if (isTurnOver || records == MAX_RUN_RECORDS || exchanges.isFull(maxExchanged)) {
+            isTurnOver = turn.isOver() || areOutputsFull.getAsBoolean();
+            if (isTurnOver || queue.task().isFull() || records == MAX_RUN_RECORDS || exchanges.isFull(maxExchanged)) {
                 break;
             }
         }
