@@ -100,10 +100,11 @@ final class RecordPrinter {
     /** Returns false if the record was skipped. */
     boolean print(ConsumerRecord<byte[], byte[]> record) throws IOException {
         try {
-            for (ConsumerRecord<byte[], byte[]> row : rowsOf(record)) {
+            List<ConsumerRecord<byte[], byte[]>> rows = rowsOf(record);
+            for (ConsumerRecord<byte[], byte[]> row : rows) {
                 format.write(row, out);
             }
-            return true;
+            return !rows.isEmpty();
         } catch (ByteFormat.Mismatch mismatch) {
             if (skipsUnreadable) {
                 return false;

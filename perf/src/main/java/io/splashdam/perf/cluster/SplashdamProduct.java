@@ -66,8 +66,7 @@ public final class SplashdamProduct implements Product {
         }
         settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
         var builder = new ProcessBuilder(command);
-        // It is meant for measured applications, and a broker would take it for an unknown setting.
-        builder.environment().remove("SPLASHDAM_APP_JAVA_OPTS");
+
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().merge("SPLASHDAM_JAVA_OPTS", javaOptions, (given, own) -> own + " " + given);
         // The first start may create the class archive. Later ones must run the same build, even if a source changes.
