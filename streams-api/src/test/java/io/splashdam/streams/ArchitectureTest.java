@@ -156,7 +156,7 @@ class ArchitectureTest {
                             "io.splashdam.broker.ring..")
                     // The format of blocks, which the engine shares with the commands and the console.
                     .and(not(JavaClass.Predicates.belongToAnyOf(
-                            RowBlock.class, io.splashdam.broker.record.RecordHeader.class))));
+                            RowBlock.class, RowBlock.Kind.class, io.splashdam.broker.record.RecordHeader.class))));
 
     /** Other packages may use the records of Kafka's clients, and the API may create clients. */
     @ArchTest

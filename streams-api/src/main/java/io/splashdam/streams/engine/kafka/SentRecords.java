@@ -112,7 +112,7 @@ final class SentRecords {
         } else {
             held.add(new Held(record, callback));
             heldBytes += HELD_RECORD_BYTES + length(record.key()) + length(record.value());
-record.headers().forEach(header -> heldBytes += header.key().length() + length(header.value()));
+            record.headers().forEach(header -> heldBytes += header.key().length() + length(header.value()));
         }
     }
 

@@ -97,8 +97,10 @@ class UnknownOutcomeIT {
                 await().atMost(Duration.ofSeconds(20)).until(() -> proxy.lost() > 0);
                 awaitCount(app, 20);
                 visit(bootstrap, 10);
+                // A query also sees the records that were processed while the lost commit was pending.
+                assertThat(app.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
                 awaitCount(app, 30);
-                assertThat(app.state()).isEqualTo(State.RUNNING);
+                await().until(() -> app.state() == State.RUNNING);
             }
             assertThat(pages(bootstrap))
                     .isEqualTo(LongStream.rangeClosed(1, 30).boxed().toList());

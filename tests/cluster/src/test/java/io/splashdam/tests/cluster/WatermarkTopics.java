@@ -51,7 +51,7 @@ final class WatermarkTopics implements AutoCloseable {
         seeds.forEach(seed -> results.put(WatermarkTopology.output(seed), new ArrayList<>()));
         results.keySet().forEach(topic -> topics.add(new NewTopic(topic, 1, (short) replicas)));
         topics.forEach(topic -> topic.configs(Map.of("retention.ms", "-1")));
-try (Admin admin = Admin.create(config)) {
+        try (Admin admin = Admin.create(config)) {
             admin.createTopics(topics).all().get();
         }
         random = new Random(seeds.get(0));
