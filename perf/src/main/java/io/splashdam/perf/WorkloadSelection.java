@@ -58,6 +58,7 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes, Application
         List<ComparedWorkload> all = new ArrayList<>(brokers.steady());
         all.addAll(new StreamsWorkloads(bench, applications).all());
         all.addAll(brokers.failovers());
+        all.add(brokers.partitions());
         return all;
     }
 

@@ -88,6 +88,13 @@ public final class BrokerWorkloads {
                 new FailoverWorkload("failover-controller", "Leader and controller killed", true));
     }
 
+    /** Returns the workload that leaves many partitions behind, and must therefore run last. */
+    public ComparedWorkload partitions() {
+        int count = nodes == 1 ? 10_000 : 3_000;
+        return new PartitionsWorkload(
+                (int) bench.amount(count, count), new LoadPlan(bench.amount(2_000, 10_000), MAX_TURN_NS, 0, 100));
+    }
+
     /** Each record costs more if it is replicated on the same machine, so a cluster gets fewer. */
     private long amount(long quick, long full) {
         return Math.max(1, bench.amount(quick, full) / nodes);
