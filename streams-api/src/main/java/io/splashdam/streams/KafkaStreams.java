@@ -562,7 +562,8 @@ public class KafkaStreams implements AutoCloseable {
     /**
      * Returns a read-only view of a key-value store of the running application. Its methods read on the caller's
      * thread. They throw an {@link io.splashdam.streams.errors.InvalidStateStoreException} while the store is being
-     * restored.
+     * restored. If instances share the tasks, {@code get} throws it for a key of another instance, and ranges contain
+     * only the keys of this one.
      *
      * @throws IllegalArgumentException if there is no such store
      */

@@ -141,6 +141,34 @@ class ChangedExchangeIT {
         catchUp(rig.start(Mode.MEMBER, topology, "exchange", "topic"));
     }
 
+    @Test
+    void aJoinWithATableLeavesTheLocalExchangeOnlyWithAConfirmation() {
+        rig.create("prices");
+        Consumer<StreamsBuilder> join = builder -> builder.stream("in")
+                .selectKey((key, item) -> item)
+                .join(builder.table("prices"), (item, price) -> price)
+                .to("out");
+        rig.start(Mode.EMBEDDED, join).close();
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, join, "exchange", "packed"))
+                .hasMessageContainingAll("join (ChangedExchangeIT.java", "state.changes.accept=exchange@packed");
+        rig.start(Mode.EMBEDDED, join, "exchange", "packed", "state.changes.accept", "exchange@packed");
+    }
+
+    @Test
+    void offsetsGoBackOnlyWithAConfirmation() {
+        rig.start(Mode.EMBEDDED, ChangedExchangeIT::closedCounts, "exchange", "packed")
+                .close();
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, ChangedExchangeIT::closedCounts, "exchange", "topic"))
+                .hasMessageContainingAll("AsyncCall.id()", "state.changes.accept=exchange@topic");
+        rig.start(
+                Mode.EMBEDDED,
+                ChangedExchangeIT::closedCounts,
+                "exchange",
+                "topic",
+                "state.changes.accept",
+                "exchange@topic");
+    }
+
     private static KGroupedStream<String, String> grouped(StreamsBuilder builder) {
         return builder.<String, String>stream("in").groupBy((key, value) -> value, Grouped.as("rows"));
     }

@@ -106,4 +106,15 @@ class WatermarkAppIT {
             awaitClosed(Map.of("closed-2", 1L));
         }
     }
+
+    @Test
+    void withoutTransactionsWatermarksAreRefused() {
+        StreamsConfig config = StreamsConfig.of("windows")
+                .with("state.dir", temp.resolve("state"))
+                .with("processing.guarantee", "at_least_once");
+        try (KafkaStreams app = new KafkaStreams(closedCounts(), config, Embedded.on(splashdam))) {
+            assertThatThrownBy(app::start)
+                    .hasMessageContainingAll("processing.guarantee=at_least_once", "exactly_once_v2");
+        }
+    }
 }

@@ -4,7 +4,6 @@ import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.TaskPlan;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -19,15 +18,12 @@ final class RepartitionTopics {
             "segment.bytes", "52428800",
             "message.timestamp.type", "CreateTime");
 
-    private final ProcessorTopology topology;
     private final String applicationId;
     private final LogClient logClient;
     private final Map<String, String> settings = new HashMap<>(SETTINGS);
 
     /** @param settings the application's topic settings, which override the defaults */
-    RepartitionTopics(
-            ProcessorTopology topology, String applicationId, LogClient logClient, Map<String, String> settings) {
-        this.topology = topology;
+    RepartitionTopics(String applicationId, LogClient logClient, Map<String, String> settings) {
         this.applicationId = applicationId;
         this.logClient = logClient;
         this.settings.putAll(settings);

@@ -4,6 +4,7 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
@@ -11,6 +12,7 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,6 +44,12 @@ public final class StartChecks {
             ProcessorTopology declared, InstanceContext context, Map<String, Integer> planned) {
         AppSettings config = context.settings();
         LogClient logClient = context.logClient();
+        if (config.guarantee() != ProcessingGuarantee.EXACTLY_ONCE
+                && !WatermarkedSubTopologies.of(declared).isEmpty()) {
+            throw new StartFailure(
+                    "With processing.guarantee=at_least_once, a crash can keep a watermark without the records before it, which"
+                            + " are then lost as late; set exactly_once_v2, or remove Consumed.withWatermarks");
+        }
         Supplier<Set<String>> topics = () -> Stream.concat(logClient.topics().stream(), planned.keySet().stream())
                 .collect(Collectors.toSet());
         ProcessorTopology topology = context.isInGroup(declared)

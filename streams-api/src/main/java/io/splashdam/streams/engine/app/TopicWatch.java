@@ -145,7 +145,7 @@ final class TopicWatch implements AutoCloseable {
                 onChange.accept(plan);
             } else {
                 // Records in additional partitions of a repartition topic would never be read.
-                createRepartitionTopics(topology, plan.tasks());
+                createRepartitionTopics(plan.tasks());
             }
             failure = null;
         } catch (StartFailure e) {
@@ -171,7 +171,7 @@ final class TopicWatch implements AutoCloseable {
         Map<String, Integer> partitions = new HashMap<>(sourcePartitions);
         ToIntFunction<String> count = topic -> partitions.computeIfAbsent(topic, logClient::partitionCount);
         TaskPlan tasks = TaskPlan.of(topology, count, exchange).withAddedPartitions(added(sourcePartitions));
-        createRepartitionTopics(topology, tasks);
+        createRepartitionTopics(tasks);
         tasks.repartitionPartitionCounts()
                 .forEach((name, planned) -> partitions.put(Exchange.physical(config.applicationId(), name), planned));
         return new Plan(
@@ -185,9 +185,9 @@ final class TopicWatch implements AutoCloseable {
         return added;
     }
 
-    private void createRepartitionTopics(ProcessorTopology topology, TaskPlan tasks) {
+    private void createRepartitionTopics(TaskPlan tasks) {
         if (exchange.hasTopics()) {
-            new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings()).create(tasks);
+            new RepartitionTopics(config.applicationId(), logClient, config.topicSettings()).create(tasks);
         }
     }
 

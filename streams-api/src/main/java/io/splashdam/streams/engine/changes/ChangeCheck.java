@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,9 +68,11 @@ public final class ChangeCheck {
                 ? new StoredState(definitions, Set.of(), Set.of(), any -> false, any -> false, any -> false)
                 : new StateReader(logClient, applicationId)
                         .read(topics, definitions, Comparison.storedNames(declared, names));
-        StatePlan ofStores =
-                StatePlan.of(applicationId, new Comparison(declared, stored, names), settings.list(StatePlan.ACCEPT));
-        plan = exchange.change().map(ofStores::with).orElse(ofStores);
+        plan = StatePlan.of(
+                applicationId,
+                new Comparison(declared, stored, names),
+                exchange.change(),
+                settings.list(StatePlan.ACCEPT));
     }
 
     /** Returns the exchange with which the application runs. */
@@ -113,9 +116,14 @@ public final class ChangeCheck {
         warnOfTwins();
         if (exchange() == Exchange.LOCAL && settings.exchange(logClient) != Exchange.LOCAL) {
             log.warn(
-                    "Application {} runs on one instance only, with exchange=local, because it has done so before or has windows behind a"
-                            + " repartitioning without watermarks. To share its tasks, give such sources watermarks and set exchange=packed",
+                    "Application {} runs on one instance only, with exchange=local, because it has done so before or needs the order of time behind"
+                            + " a repartitioning: for a join with a table, or for windows without watermarks. To share its tasks, set exchange=packed",
                     applicationId);
+        }
+        // Programs for Kafka Streams have never had this order.
+        String effect = Profile.isKafkaStreams() ? "" : exchange.effectOnJoins();
+        if (!effect.isEmpty()) {
+            log.warn("Application {}: exchange={} {}", applicationId, exchange(), effect);
         }
         Map<String, StoreDefinition> changed = new LinkedHashMap<>();
         declared.stores().forEach(store -> changed.put(names.storedName(store.name()), store.definition()));

@@ -84,6 +84,24 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         .toList());
     }
 
+    /** Returns the labels of the joins of a stream with a table, if either comes through a repartitioning. */
+    static List<String> repartitionedTableJoins(ProcessorTopology topology) {
+        List<String> joins = new ArrayList<>();
+        for (SubTopology part : topology.subTopologies()) {
+            for (TopologyNode node : part.nodes()) {
+                if (node instanceof ProcessorNode join && join.operator().joinsWithTable()) {
+                    List<ProcessorNode> sides = join.stores().stream()
+                            .flatMap(store -> users(part, store))
+                            .toList();
+                    if (topics(sourcesBefore(topology, sides)).anyMatch(topology::isRepartition)) {
+                        joins.add(topology.nodeLabel(join.name()));
+                    }
+                }
+            }
+        }
+        return joins;
+    }
+
     static boolean isExpiryIndex(StoreSpec store) {
         return store.type() instanceof StoreType.Companion of && store.name().equals(of.store() + EXPIRY);
     }

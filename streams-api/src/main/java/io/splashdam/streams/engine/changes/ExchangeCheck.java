@@ -58,7 +58,7 @@ final class ExchangeCheck {
         String name = recorded.get(StoreDefinition.EXCHANGE);
         // Kafka Streams records nothing.
         this.before = !name.isEmpty() ? Exchange.of(name) : existing.isEmpty() ? null : Exchange.TOPIC;
-        this.exchange = settings.exchange().orElse(before != null ? before : ofNewApplication(settings));
+        this.exchange = settings.exchange().orElseGet(() -> before != null ? before : ofNewApplication(settings));
         expectSupported(settings);
         this.problem = findProblem();
     }
@@ -67,12 +67,13 @@ final class ExchangeCheck {
         return topology.repartitions().stream().map(Repartition::topic);
     }
 
-    /** A program that moves from a single node to a cluster must not begin to lose records as late. */
+    /** A program that moves from a single node to a cluster must keep its results. */
     private Exchange ofNewApplication(AppSettings settings) {
         Exchange byDefault = logClient.defaultExchange();
         boolean needsOrder = byDefault.hasTopics()
                 && logClient.host() != null
-                && stores(settings).anyMatch(store -> !store.unordered().isEmpty());
+                && (stores(settings).anyMatch(store -> !store.unordered().isEmpty())
+                        || !DeclaredState.repartitionedTableJoins(topology).isEmpty());
         return needsOrder ? Exchange.LOCAL : byDefault;
     }
 
@@ -93,6 +94,9 @@ final class ExchangeCheck {
             throw new StartFailure(
                     "With exchange=packed, the producer's partitioner does not see repartitioned records; set"
                             + " exchange=topic, or replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner");
+        }
+        if (routes.returningTopics().isEmpty()) {
+            return;
         }
         stores(settings)
                 .forEach(store -> store.unordered().stream()
@@ -129,6 +133,23 @@ final class ExchangeCheck {
                         + ". Stop the input, and run the application as it was until it has caught up";
     }
 
+    /** Returns how joins can differ from those of a local exchange, or an empty text. */
+    String effectOnJoins() {
+        List<String> joins = exchange.hasTopics() ? DeclaredState.repartitionedTableJoins(topology) : List.of();
+        return joins.isEmpty()
+                ? ""
+                : "does not keep the order of time, so behind a backlog " + String.join(" and ", joins)
+                        + " can see earlier or later rows of its table. exchange=local keeps the order, with one active instance";
+    }
+
+    /** Returns what a change that is not refused can do to results, or an empty text. */
+    private String risk() {
+        if (before == Exchange.PACKED && exchange == Exchange.TOPIC) {
+            return "makes the offsets of repartitioned records go back, so recordMetadata() and AsyncCall.id() can repeat earlier values";
+        }
+        return before == Exchange.LOCAL ? effectOnJoins() : "";
+    }
+
     Exchange exchange() {
         return exchange;
     }
@@ -147,9 +168,12 @@ final class ExchangeCheck {
         StateChange.Outcome outcome = isChanged() || isRefused()
                 ? StateChange.Outcome.CHANGED
                 : before == null ? StateChange.Outcome.NEW : StateChange.Outcome.KEPT;
-        return before == null && topology.repartitions().isEmpty()
-                ? Optional.empty()
-                : Optional.of(new StateChange("exchange", "exchange " + exchange, outcome, problem, ""));
+        if (before == null && topology.repartitions().isEmpty()) {
+            return Optional.empty();
+        }
+        String risk = isRefused() ? "" : risk();
+        String confirmation = risk.isEmpty() ? "" : "exchange@" + exchange;
+        return Optional.of(new StateChange("exchange", "exchange " + exchange, outcome, problem + risk, confirmation));
     }
 
     /** Returns what has to be recorded for the next run, if anything. */

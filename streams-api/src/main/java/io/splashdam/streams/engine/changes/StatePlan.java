@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.changes;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,44 +23,43 @@ public record StatePlan(
     private static final Set<String> MATERIALIZING = Set.of("count", "reduce", "aggregate", "table", "toTable");
 
     /** @param accepted the entries of {@code state.changes.accept} */
-    static StatePlan of(String applicationId, Comparison comparison, List<String> accepted) {
-        List<StateChange> changes = comparison.changes();
+    static StatePlan of(
+            String applicationId, Comparison comparison, Optional<StateChange> exchange, List<String> accepted) {
+        List<StateChange> changes = changes(comparison, exchange);
         List<StateChange> conflicts = conflicts(changes, accepted);
         return new StatePlan(
-                applicationId, changes, conflicts, conflicts.isEmpty() ? List.of() : remedies(comparison, accepted));
+                applicationId,
+                changes,
+                conflicts,
+                conflicts.isEmpty() ? List.of() : remedies(comparison, exchange, accepted));
     }
 
-    /** Returns a copy with a further entry, whose problem contains its remedy. */
-    StatePlan with(StateChange added) {
-        List<StateChange> all =
-                Stream.concat(changes.stream(), Stream.of(added)).toList();
-        return new StatePlan(
-                applicationId,
-                all,
-                Stream.concat(conflicts.stream(), conflicts(List.of(added), List.of()).stream())
-                        .toList(),
-                remedies);
+    private static List<StateChange> changes(Comparison comparison, Optional<StateChange> exchange) {
+        return Stream.concat(comparison.changes().stream(), exchange.stream()).toList();
     }
 
     private static List<StateChange> conflicts(List<StateChange> changes, List<String> accepted) {
         return changes.stream().filter(change -> change.isConflict(accepted)).toList();
     }
 
-    private static List<String> remedies(Comparison comparison, List<String> accepted) {
+    private static List<String> remedies(Comparison comparison, Optional<StateChange> exchange, List<String> accepted) {
         List<String> remedies = new ArrayList<>();
         StateNames proposed = Pairing.propose(comparison.declared(), comparison.stored(), comparison.names());
         if (!proposed.equals(comparison.names())) {
             remedies.add(renaming(comparison.declared(), proposed));
         }
         // Only what is left after the proposal needs a confirmation.
-        List<StateChange> renamed = new Comparison(comparison.declared(), comparison.stored(), proposed).changes();
+        List<StateChange> renamed =
+                changes(new Comparison(comparison.declared(), comparison.stored(), proposed), exchange);
         List<StateChange> left = conflicts(renamed, accepted);
         if (comparison.losesOrder()) {
             remedies.add(
                     "A repartition topic has no order by time, so windows behind it can drop much of a backlog as late."
                             + " Use Consumed.withWatermarks. Or, to keep the order with one active instance, set exchange=local");
         }
-        if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.CHANGED)) {
+        if (left.stream()
+                .anyMatch(change ->
+                        change.outcome() == StateChange.Outcome.CHANGED && !exchange.equals(Optional.of(change)))) {
             remedies.add("To let a changed store start empty, give it a new name.");
         }
         if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.GIVEN_UP)) {

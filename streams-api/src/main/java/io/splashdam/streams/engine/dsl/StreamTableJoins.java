@@ -2,6 +2,8 @@ package io.splashdam.streams.engine.dsl;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.join.GraceBuffer;
 import io.splashdam.streams.engine.operator.join.StreamTableJoin;
@@ -55,12 +57,24 @@ final class StreamTableJoins {
             operator = GraceBuffer.of(held, operator);
             stores.add(0, buffer);
         }
-        graph.add(new ProcessorNode(name, List.of(parent), operator, stores));
+        graph.add(new ProcessorNode(name, List.of(parent), new TableJoin(operator), stores));
         graph.builder().join(name, parent, table.node());
         if (isLeft) {
             graph.keepNullKeysBefore(name);
         }
         return new DslStream<>(graph, name, keys, null, false);
+    }
+
+    private record TableJoin(OperatorFactory join) implements OperatorFactory {
+        @Override
+        public Operator create(OperatorContext context) {
+            return join.create(context);
+        }
+
+        @Override
+        public boolean joinsWithTable() {
+            return true;
+        }
     }
 
     private static long checkedGraceMs(Duration grace, DslTable<?, ?> table) {

@@ -42,6 +42,11 @@ public final class ProcessorWrapping {
         public boolean isTableSource() {
             return plain.isTableSource();
         }
+
+        @Override
+        public boolean joinsWithTable() {
+            return plain.joinsWithTable();
+        }
     }
 
     /** Creates the wrapping of one topology. {@code wrapper} is null if it has none. */

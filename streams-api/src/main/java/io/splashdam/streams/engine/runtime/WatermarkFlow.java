@@ -50,9 +50,8 @@ final class WatermarkFlow {
         topology.subTopologies().forEach(part -> parts.put(part.id(), part));
         for (Task task : upstreamFirst) {
             if (task.usesWatermarks()) {
-                for (Task before : this.upstreamFirst) {
-                    if (exchange == Exchange.LOCAL
-                            && before.id().subtopology() != task.id().subtopology()
+                for (Task before : exchange == Exchange.LOCAL ? this.upstreamFirst : Set.<Task>of()) {
+                    if (before.id().subtopology() != task.id().subtopology()
                             && WatermarkedSubTopologies.feeds(topology, part(parts, before), part(parts, task))) {
                         if (!task.watermarks().has(before.id().toString())) {
                             task.watermarks().addTask(before.id().toString());

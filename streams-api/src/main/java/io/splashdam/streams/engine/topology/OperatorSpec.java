@@ -14,4 +14,9 @@ public interface OperatorSpec {
     default boolean isTableSource() {
         return false;
     }
+
+    /** Returns true if the operator joins a stream with a table, so that the order of their records decides its results. */
+    default boolean joinsWithTable() {
+        return false;
+    }
 }

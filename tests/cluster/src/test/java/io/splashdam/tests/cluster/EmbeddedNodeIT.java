@@ -26,7 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,6 +107,38 @@ class EmbeddedNodeIT {
                     .containsOnly("1");
             one.close();
             addAndExpect(second, 2);
+        }
+    }
+
+    @Test
+    void aJoinWithATableKeepsItsResultsOnANode() throws InterruptedException {
+        Serde<String> text = Serdes.String();
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("orders")
+                // A slow function, during which the table can be read to its end.
+                .peek((order, item) -> LockSupport.parkNanos(1_000_000_000))
+                .selectKey((order, item) -> item)
+                .join(builder.table("prices"), (item, price) -> price)
+                .to("paid");
+        StreamsConfig config =
+                StreamsConfig.of("shop").with("default.key.serde", text).with("default.value.serde", text);
+        try (Splashdam node = node(1).quorum(quorum).open()) {
+            List.of("orders", "prices", "paid").forEach(topic -> node.client().createTopic(topic, 1, Map.of()));
+            try (var prices = TopicWriter.of(node, "prices", text, text);
+                    var orders = TopicWriter.of(node, "orders", text, text)) {
+                prices.write("tea", "old price", 1);
+                orders.write("order", "tea", 2);
+                prices.write("tea", "new price", 3);
+            }
+            try (var app = new KafkaStreams(builder.build(), config, Embedded.on(node))) {
+                app.start();
+                assertThat(app.awaitCaughtUp(Eventually.LIMIT)).isTrue();
+            }
+            Eventually.holds(
+                    "there is a result",
+                    () -> assertThat(TopicReader.latest(node, "paid", text, text))
+                            .isNotEmpty());
+            assertThat(TopicReader.latest(node, "paid", text, text)).containsEntry("tea", "old price");
         }
     }
 

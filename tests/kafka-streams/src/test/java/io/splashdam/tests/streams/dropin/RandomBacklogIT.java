@@ -265,6 +265,7 @@ class RandomBacklogIT {
             settings.put("max.partition.fetch.bytes", "500");
             settings.put("max.poll.records", "25");
         }
+        settings.putIfAbsent("exchange", random.nextInt(3) == 0 ? "packed" : "topic");
         return settings;
     }
 
