@@ -55,6 +55,7 @@ class RefusedRecordsIT {
         return rig.start(
                 mode,
                 builder -> builder.<String, String>stream("in")
+                        .flatMapValues(value -> List.of(value.split(" ")))
                         .mapValues(value -> new BigInteger(100_000, new Random(1))
                                 .toString(36)
                                 .substring(0, Integer.parseInt(value)))
@@ -87,6 +88,17 @@ class RefusedRecordsIT {
                 .containsEntry(DeadLetter.OFFSET, "1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"STANDALONE, at_least_once", "MEMBER, exactly_once_v2"})
+    void aRecordAtTheLimitSharesNoBatchWithATinyOne(Mode mode, String guarantee) throws Exception {
+        rig.client.createTopic("small", 1, Map.of("max.message.bytes", "1000"));
+        rig.lines.writeByKey("in", "k", "1 " + LARGEST + " 2 " + (LARGEST - 5) + " 3");
+
+        Rig.catchUp(inflate(mode, guarantee, "none"));
+
+        assertThat(rig.lines.values("small")).map(String::length).containsExactly(1, LARGEST, 2, LARGEST - 5, 3);
+    }
+
     @Test
     void onlyTheBrokerKnowsWhetherACompressedRecordFits() throws Exception {
         rig.client.createTopic("small", 1, Map.of("max.message.bytes", "1000"));
@@ -111,7 +123,7 @@ class RefusedRecordsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"EMBEDDED", "STANDALONE"})
+    @EnumSource
     void aLimitThatIsLoweredAppliesToARunningApplication(Mode mode) throws Exception {
         rig.create("small");
         write(5_000);
@@ -126,11 +138,11 @@ class RefusedRecordsIT {
                     .all()
                     .get();
         }
-        write(4_000, 1);
+        rig.lines.writeByKey("in", "k", "4000 1");
         Rig.catchUp(app);
 
         assertThat(rig.lines.values("small")).map(String::length).containsExactly(5_000, 1);
-        assertThat(rig.lines.values("dead")).containsExactly("4000");
+        assertThat(rig.lines.values("dead")).containsExactly("4000 1");
     }
 
     @Test

@@ -29,6 +29,7 @@ final class ExpectedRefusals {
     private final String topic;
     private final InstantSource clock;
     private TopicLimits limits;
+    private long maxBatchBytes;
     private long maxAheadMs;
     private long maxBehindMs;
     private long describedMs;
@@ -52,6 +53,14 @@ final class ExpectedRefusals {
         return refusal;
     }
 
+    /**
+     * Returns true if a tiny record in the same batch could make the batch too large. The producer would send such a batch
+     * until it expires, because it never splits one below its estimate of the largest record.
+     */
+    boolean needsOwnBatch(Row serialized) {
+        return TopicLimits.batchBytes(serialized) + ESTIMATE_BYTES > maxBatchBytes;
+    }
+
     private @Nullable KafkaException check(Row serialized) {
         long aheadMs = serialized.timestampMs() - describedMs;
         if (aheadMs - CLOCK_TOLERANCE_MS > maxAheadMs || -aheadMs - CLOCK_TOLERANCE_MS > maxBehindMs) {
@@ -66,8 +75,10 @@ final class ExpectedRefusals {
     /** Reads the settings of the topic. Returns true if they differ from the previous ones. */
     boolean describe() {
         Config config = cluster.configIfAllowed(topic);
+        long maxBatchBytesBefore = maxBatchBytes;
+        maxBatchBytes = limit(config, TopicConfig.MAX_MESSAGE_BYTES_CONFIG);
         // The broker's limit applies to the compressed batch.
-        long ofBroker = settings.isCompressing() ? Long.MAX_VALUE : limit(config, TopicConfig.MAX_MESSAGE_BYTES_CONFIG);
+        long ofBroker = settings.isCompressing() ? Long.MAX_VALUE : maxBatchBytes;
         boolean hasOwnTime =
                 value(config, TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG).equals("LogAppendTime");
         TopicLimits before = limits;
@@ -78,7 +89,7 @@ final class ExpectedRefusals {
         maxAheadMs = hasOwnTime ? Long.MAX_VALUE : limit(config, TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG);
         maxBehindMs = hasOwnTime ? Long.MAX_VALUE : limit(config, TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS_CONFIG);
         describedMs = clock.millis();
-        return !limits.equals(before);
+        return !limits.equals(before) || maxBatchBytes != maxBatchBytesBefore;
     }
 
     private static long limit(Config config, String name) {

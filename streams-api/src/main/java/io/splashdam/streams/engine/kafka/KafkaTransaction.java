@@ -331,6 +331,10 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
                     if (!offsetsSent.isDone()) {
                         checkTopicIds();
                     }
+                    if (sent.hasOutdatedLimits()) {
+                        // See ExpectedRefusals.needsOwnBatch.
+                        throw new TimeoutException("max.message.bytes of a topic has changed");
+                    }
                 }
             } catch (KafkaException e) {
                 sent.handleRefusals();

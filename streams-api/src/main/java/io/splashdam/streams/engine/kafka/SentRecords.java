@@ -53,7 +53,7 @@ final class SentRecords {
 
     private long heldBytes;
 
-    private record Held(ProducerRecord<byte[], byte[]> record, Callback callback) {}
+    private record Held(ProducerRecord<byte[], byte[]> record, boolean isAlone, Callback callback) {}
 
     /** Provides the producer of a commit. */
     interface Sender {
@@ -100,17 +100,17 @@ final class SentRecords {
     void sendHeld() {
         while (!held.isEmpty()) {
             Held next = held.remove();
-            sendNow(next.record, next.callback);
+            sendNow(next.record, next.isAlone, next.callback);
         }
         heldBytes = 0;
     }
 
-    private void send(ProducerRecord<byte[], byte[]> record, Callback callback) {
+    private void send(ProducerRecord<byte[], byte[]> record, boolean isAlone, Callback callback) {
         if (!sender.isHolding()) {
             sendHeld();
-            sendNow(record, callback);
+            sendNow(record, isAlone, callback);
         } else {
-            held.add(new Held(record, callback));
+            held.add(new Held(record, isAlone, callback));
             heldBytes += HELD_RECORD_BYTES + length(record.key()) + length(record.value());
             record.headers().forEach(header -> heldBytes += header.key().length() + length(header.value()));
         }
@@ -120,15 +120,33 @@ final class SentRecords {
         return bytes == null ? 0 : bytes.length;
     }
 
-    private void sendNow(ProducerRecord<byte[], byte[]> record, Callback callback) {
+    private void sendNow(ProducerRecord<byte[], byte[]> record, boolean isAlone, Callback callback) {
         handleFailures();
         sender.beforeSend();
         try {
+            flushIf(isAlone);
             sender.producer().send(record, callback);
+            flushIf(isAlone);
         } catch (KafkaException e) {
             handleFailures();
             throw sender.convert(e);
         }
+    }
+
+    private void flushIf(boolean endsBatch) {
+        if (endsBatch) {
+            sender.producer().flush();
+        }
+    }
+
+    /** Returns true if the producer splits batches, and the limits of a topic are no longer those that were expected. */
+    boolean hasOutdatedLimits() {
+        boolean isSplitting = sender.producer().metrics().values().stream()
+                .anyMatch(metric -> metric.metricName().name().equals("batch-split-rate")
+                        && metric.metricValue() instanceof Double rate
+                        && rate > 0);
+        return isSplitting
+                && topics.values().stream().anyMatch(topic -> topic.expected != null && topic.expected.describe());
     }
 
     /** Calls {@link #handleRefusals}, and throws an exception if a record has failed in another way. */
@@ -263,20 +281,24 @@ final class SentRecords {
 
         @Override
         public void append(int partition, Row row) {
-            send(record(partition, row), end(partition));
+            send(record(partition, row), needsOwnBatch(row), end(partition));
         }
 
         @Override
         public void append(int partition, Row row, RefusalHandler handler) {
             ProducerRecord<byte[], byte[]> record = record(partition, row);
             PartitionEnd end = end(partition);
-            send(record, (metadata, exception) -> {
+            send(record, needsOwnBatch(row), (metadata, exception) -> {
                 if (exception instanceof KafkaException cause && isRefusal(cause)) {
                     refusals.add(new Refusal(this, record, cause, handler));
                 } else {
                     end.onCompletion(metadata, exception);
                 }
             });
+        }
+
+        private boolean needsOwnBatch(Row row) {
+            return expected != null && expected.needsOwnBatch(row);
         }
 
         private ProducerRecord<byte[], byte[]> record(int partition, Row row) {

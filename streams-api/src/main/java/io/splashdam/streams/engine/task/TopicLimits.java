@@ -39,7 +39,7 @@ public record TopicLimits(String topic, long maxBytes, boolean requiresKeys) {
     }
 
     /** Returns the size of a batch that contains only this record. */
-    static long batchBytes(Row serialized) {
+    public static long batchBytes(Row serialized) {
         List<Header> headers = serialized.headers();
         long body = FIRST_RECORD_BYTES
                 + field(serialized.key().length())
