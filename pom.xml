@@ -34,6 +34,8 @@
     <module>streams-api/kafka-streams</module>
     <module>streams-api/kafka-streams-test-utils</module>
     <module>connectors</module>
+    <module>connectors/worker</module>
+    <module>connectors/installer</module>
     <module>console</module>
     <module>samples</module>
     <module>samples/spring-boot</module>
@@ -45,6 +47,7 @@
     <module>tests/kafka</module>
     <module>tests/kafka-streams</module>
     <module>tests/cluster</module>
+    <module>tests/connect</module>
     <module>tests/frameworks/spring-junit</module>
   </modules>
 
@@ -65,6 +68,12 @@
     <kafka.clients.3.version>3.9.1</kafka.clients.3.version>
     <kafka.clients.2.version>2.8.2</kafka.clients.2.version>
     <kafka.clients.oldest.version>2.1.1</kafka.clients.oldest.version>
+    <!-- Plugins use classes that kafka-clients 4.4 has moved (ADR 96). The next three have the versions of connect-runtime. -->
+    <kafka.connect.version>4.3.2</kafka.connect.version>
+    <jersey.version>3.1.10</jersey.version>
+    <servlet.version>6.0.0</servlet.version>
+    <connect.maven.version>3.9.15</connect.maven.version>
+    <mima.version>2.4.48</mima.version>
     <disruptor.version>4.0.0</disruptor.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <netty.version>4.2.18.Final</netty.version>
@@ -398,6 +407,9 @@
                 <excludeArtifact>splashdam-kafka-streams-tests</excludeArtifact>
                 <excludeArtifact>splashdam-cluster-tests</excludeArtifact>
                 <excludeArtifact>splashdam-spring-junit-tests</excludeArtifact>
+                <excludeArtifact>splashdam-connect-tests</excludeArtifact>
+                <excludeArtifact>splashdam-connect-worker</excludeArtifact>
+                <excludeArtifact>splashdam-plugin-installer</excludeArtifact>
                 <excludeArtifact>splashdam-shell</excludeArtifact>
                 <excludeArtifact>splashdam-app</excludeArtifact>
                 <excludeArtifact>splashdam-samples</excludeArtifact>

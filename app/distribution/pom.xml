@@ -13,6 +13,9 @@
   <description>The installation: a folder that runs with a Java runtime alone, and its archives.</description>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-app</artifactId></dependency>
+    <!-- Built first, for the folder connect/. -->
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connect-worker</artifactId><version>${project.version}</version><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-plugin-installer</artifactId><version>${project.version}</version><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
@@ -173,7 +176,7 @@
               <dataSet>
                 <data>
                   <type>directory</type><src>${project.build.directory}/splashdam-${project.version}</src>
-                  <includes>lib/*.jar</includes>
+                  <includes>lib/*.jar,connect/**</includes>
                   <mapper><type>perm</type><prefix>/usr/share/splashdam</prefix></mapper>
                 </data>
                 <data>

@@ -7,6 +7,8 @@ import io.splashdam.app.backup.RestoreCommand;
 import io.splashdam.app.cluster.ClusterCommand;
 import io.splashdam.app.completion.CompletionCommand;
 import io.splashdam.app.configs.ConfigsCommand;
+import io.splashdam.app.connect.ConnectCommand;
+import io.splashdam.app.connect.ConnectorsCommand;
 import io.splashdam.app.demo.DemoCommand;
 import io.splashdam.app.demo.SampleCommand;
 import io.splashdam.app.doctor.DoctorCommand;
@@ -80,6 +82,8 @@ final class CommandTree {
         commands.put("broker", BrokerCommand::new);
         commands.put("run", RunCommand::new);
         commands.put("reset", ResetCommand::new);
+        commands.put("connect", ConnectCommand::new);
+        commands.put("connectors", ConnectorsCommand::new);
         commands.put("cluster", ClusterCommand::new);
         commands.put("topics", TopicsCommand::new);
         commands.put("produce", ProduceCommand::new);

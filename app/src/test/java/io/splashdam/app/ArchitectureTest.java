@@ -21,7 +21,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule commandsDoNotKnowEachOther = slices().matching("io.splashdam.app.(*)..")
             .that(describe(
-                    "are not shared", slice -> !Set.of("layout", "stopped").contains(slice.getNamePart(1))))
+                    "are not shared",
+                    slice -> !Set.of("layout", "stopped", "worker").contains(slice.getNamePart(1))))
             .should()
             .notDependOnEachOther()
             .ignoreDependency(ResetCommand.class, PipelineDefinition.class);
@@ -33,6 +34,7 @@ class ArchitectureTest {
                     "io.splashdam.app.server",
                     "io.splashdam.app.run",
                     "io.splashdam.app.stopped",
+                    "io.splashdam.app.worker",
                     "io.splashdam.app.repair",
                     "io.splashdam.app.demo")
             .should()

@@ -36,6 +36,8 @@ class CommandLineTest {
                 "restore-log",
                 "rebuild-quorum",
                 "reset",
+                "connect",
+                "connectors",
                 "dump-log"
             })
     void helpOfEachCommandHasExamples(String command) {
@@ -58,6 +60,14 @@ class CommandLineTest {
             strings = {
                 "",
                 "nonsense",
+                "connectors",
+                "connectors --list --restart a",
+                "connectors --install debezium",
+                "connectors --install a:../b:1",
+                "connectors --list --with a:b:1",
+                "connectors --list --connect a@b",
+                "connect --connect 8083",
+                "broker --plugins plugins",
                 "topics",
                 "topics --list --create --topic a",
                 "topics --create",

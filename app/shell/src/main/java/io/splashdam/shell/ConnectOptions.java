@@ -1,15 +1,11 @@
 package io.splashdam.shell;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Properties;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +73,14 @@ public final class ConnectOptions {
         return this;
     }
 
+    /** Adds settings that override those of the profile and the file, and returns these options. */
+    public ConnectOptions withSettings(Map<String, String> settings) {
+        Map<String, String> all = new LinkedHashMap<>(storedSettings());
+        all.putAll(settings);
+        storedSettings = all;
+        return this;
+    }
+
     /** Ignores profiles and files, also those that the environment names, and returns these options. */
     public ConnectOptions withoutStoredSettings() {
         storedSettings = Map.of();
@@ -112,8 +116,8 @@ public final class ConnectOptions {
                     isNamed ? Profiles.read(profilesPath()).named(String.valueOf(profile)) : Map.of());
             String byDefault = isNamed ? "" : System.getenv().getOrDefault(CONFIG_VARIABLE, "");
             if (configFile != null || !byDefault.isEmpty()) {
-                load(configFile != null ? configFile : Path.of(byDefault))
-                        .forEach((key, value) -> stored.put((String) key, (String) value));
+                stored.putAll(PropertiesFile.read(
+                        configFile != null ? configFile : Path.of(byDefault), "check --command-config"));
             }
             storedSettings = stored;
         }
@@ -211,15 +215,5 @@ public final class ConnectOptions {
         } catch (NumberFormatException e) {
             return -1;
         }
-    }
-
-    private static Properties load(Path file) {
-        var loaded = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            loaded.load(reader);
-        } catch (IOException | IllegalArgumentException e) {
-            throw CommandFailure.unreadable(file, e, "check --command-config");
-        }
-        return loaded;
     }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -155,16 +156,33 @@ final class Cluster implements AutoCloseable {
 
     /** Sets the value of the {@link ResetMarker} of each application. */
     void mark(Collection<String> applicationIds, String value) {
+        for (String id : applicationIds) {
+            String topic = ResetMarker.topicOf(id);
+            logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
+            write(List.of(new ProducerRecord<>(topic, 0, ResetMarker.KEY, value)), "recording the reset of " + id);
+        }
+    }
+
+    /** Writes tombstones for the selected keys of a compacted topic. */
+    void deleteKeys(String topic, Predicate<String> isSelected) {
+        write(
+                IntStream.range(0, logClient.partitionCount(topic))
+                        .boxed()
+                        .flatMap(partition -> CompactedTopic.read(logClient, topic, partition).keySet().stream()
+                                .filter(isSelected)
+                                .map(key -> new ProducerRecord<String, String>(topic, partition, key, null)))
+                        .toList(),
+                "deleting offsets in " + topic);
+    }
+
+    private void write(List<ProducerRecord<String, String>> records, String operation) {
         Map<String, Object> config = connect.clientConfig(Map.of("max.block.ms", timeoutMs, "linger.ms", 0));
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
-            for (String id : applicationIds) {
-                String topic = ResetMarker.topicOf(id);
-                logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
-                producer.send(new ProducerRecord<>(topic, 0, ResetMarker.KEY, value))
-                        .get();
+            for (var sent : records.stream().map(producer::send).toList()) {
+                sent.get();
             }
         } catch (ExecutionException | KafkaException e) {
-            throw KafkaFailures.of(e, "recording the reset of " + applicationIds, connect.bootstrap());
+            throw KafkaFailures.of(e, operation, connect.bootstrap());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.FAILED, "interrupted", "repeat the reset");

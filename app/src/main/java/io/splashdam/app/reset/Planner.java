@@ -1,6 +1,7 @@
 package io.splashdam.app.reset;
 
 import io.splashdam.connect.pipeline.TopicDefinition;
+import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.shell.CommandFailure;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -228,6 +229,8 @@ final class Planner {
         Set<String> others = new TreeSet<>(plan.journal().emptied().isEmpty() ? Set.of() : groups);
         for (Stage stage : scope.reset()) {
             others.remove(stage.application() != null ? stage.id() : request.pipelineId() + "-" + stage.id());
+            Optional.ofNullable(stage.plugin())
+                    .ifPresent(plugin -> others.remove(PluginDefinition.groupOfSink(plugin.config())));
         }
         for (String group : others) {
             Set<String> read = new TreeSet<>(cluster.topicsReadByOther(group));

@@ -1,7 +1,9 @@
 package io.splashdam.app.reset;
 
+import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Json;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.ResetMarker;
 import io.splashdam.streams.engine.runtime.StartFailure;
@@ -143,6 +145,10 @@ final class Reset {
                                     .map(Stage::id))
                     .toList();
             cluster.fence(id -> scope.reset().stream().anyMatch(stage -> isTransactionOf(stage, id, known)));
+            scope.reset().stream()
+                    .flatMap(stage -> Stream.ofNullable(stage.plugin()))
+                    .filter(PluginDefinition::isSource)
+                    .forEach(this::deleteOffsets);
             Set<String> deleted = new TreeSet<>(plan.journal().emptied().keySet());
             plan.journal().deleted().values().forEach(deleted::addAll);
             cluster.delete(deleted);
@@ -157,8 +163,22 @@ final class Reset {
         }
     }
 
+    /** The keys of Kafka Connect's offsets are JSON arrays that begin with the name of the connector. */
+    private void deleteOffsets(PluginDefinition source) {
+        String prefix = "[" + Json.line(source.connector()) + ",";
+        Stream.of(
+                        PluginDefinition.groupOfWorkers(source.pipeline()) + "-offsets",
+                        source.config().getOrDefault("offsets.storage.topic", ""))
+                .filter(cluster.topics()::contains)
+                .forEach(topic -> cluster.deleteKeys(topic, key -> key.startsWith(prefix)));
+    }
+
     /** @param known the ids of all applications and groups */
     private boolean isTransactionOf(Stage stage, String transactionalId, List<String> known) {
+        if (stage.plugin() != null) {
+            // An open transaction of any task would hide the offsets behind it.
+            return transactionalId.startsWith(work(stage) + "-" + request.pipelineId() + "-");
+        }
         return stage.application() == null
                 ? transactionalId.equals(work(stage))
                 : transactionalId.matches(Pattern.quote(stage.id()) + THREAD)
@@ -170,6 +190,9 @@ final class Reset {
 
     /** Returns the name under which a stage takes part in elections. It is the transactional id of a connector. */
     private String work(Stage stage) {
+        if (stage.plugin() != null) {
+            return PluginDefinition.groupOfWorkers(request.pipelineId());
+        }
         return switch (stage.kind()) {
             case SOURCE -> request.pipelineId() + "-source-" + stage.id();
             case APPLICATION -> stage.id();

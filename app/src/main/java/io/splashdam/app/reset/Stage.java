@@ -1,5 +1,6 @@
 package io.splashdam.app.reset;
 
+import io.splashdam.connect.plugin.PluginDefinition;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Set;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param writes the topics that it writes, without the one for dead letters
  * @param advice what the user has to do or know if it is reset; may be empty
  * @param application null for a connector
+ * @param plugin null unless it is a connector of Kafka Connect
  */
 record Stage(
         Kind kind,
@@ -21,7 +23,19 @@ record Stage(
         Set<String> writes,
         @Nullable String deadLetters,
         String advice,
-        @Nullable Application application) {
+        @Nullable Application application,
+        @Nullable PluginDefinition plugin) {
+    Stage(
+            Kind kind,
+            String id,
+            Set<String> reads,
+            Set<String> writes,
+            @Nullable String deadLetters,
+            String advice,
+            @Nullable Application application) {
+        this(kind, id, reads, writes, deadLetters, advice, application, null);
+    }
+
     enum Kind {
         SOURCE,
         APPLICATION,

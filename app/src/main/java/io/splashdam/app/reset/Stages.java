@@ -4,6 +4,7 @@ import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.pipeline.ConnectorDefinition;
 import io.splashdam.connect.pipeline.PipelineApplication;
 import io.splashdam.connect.pipeline.PipelineParts;
+import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.app.FoundSources;
@@ -35,6 +36,7 @@ final class Stages {
     static List<Stage> of(PipelineParts parts, Set<String> topics) {
         List<Stage> stages = new ArrayList<>();
         parts.connectors().forEach(connector -> stages.add(of(connector)));
+        parts.plugins().forEach(plugin -> stages.add(of(plugin, topics)));
         parts.applications().forEach(application -> stages.add(of(application, topics)));
         stages.sort(Comparator.comparing(Stage::kind));
         return stages;
@@ -80,6 +82,29 @@ final class Stages {
                         letters,
                         Objects.requireNonNull(connector.sink()).resetAdvice(),
                         null);
+    }
+
+    private static Stage of(PluginDefinition plugin, Set<String> existing) {
+        Set<String> topics = Set.copyOf(plugin.topicsAmong(existing));
+        return plugin.isSource()
+                ? new Stage(
+                        Stage.Kind.SOURCE,
+                        plugin.name(),
+                        Set.of(),
+                        topics,
+                        null,
+                        "its offsets are deleted; delete what the plugin keeps elsewhere, such as a replication slot or a schema history",
+                        null,
+                        plugin)
+                : new Stage(
+                        Stage.Kind.SINK,
+                        plugin.name(),
+                        topics,
+                        Set.of(),
+                        plugin.deadLetterTopic(),
+                        "empty its target, including any offsets that the plugin keeps there",
+                        null,
+                        plugin);
     }
 
     private static Stage of(PipelineApplication application, Set<String> topics) {

@@ -58,7 +58,12 @@ public final class PipelineDefinition {
             if (applications.isEmpty()) {
                 var unused = new AppSettings(shared);
             }
-            var parts = new PipelineParts(shared.applicationId(), applications, connectors, List.of());
+            var parts = new PipelineParts(
+                    shared.applicationId(),
+                    applications,
+                    connectors,
+                    List.of(),
+                    PipelineConnectors.plugins(shared.applicationId(), settings.connectors()));
             return new PipelineDefinition(settings, parts.withTopics(TopicKeys.parse(settings.topics(), parts)));
         } catch (IllegalArgumentException | ConfigException e) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()), "");

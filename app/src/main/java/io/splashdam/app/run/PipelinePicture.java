@@ -1,9 +1,9 @@
 package io.splashdam.app.run;
 
-import io.splashdam.connect.pipeline.ConnectorDefinition;
 import io.splashdam.connect.pipeline.PipelineApplication;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.connect.pipeline.TopicDefinition;
+import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.picture.TopologyPicture;
@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code --print}. */
@@ -33,6 +34,7 @@ final class PipelinePicture {
             new TreeMap<>(topic.settings()).forEach((key, value) -> addDetail(topic.name(), key + "=" + value));
         }
         parts.connectors().forEach(each -> addDetail(each.settings().deadLetterTopic(), "dead letters of " + each));
+        parts.plugins().forEach(each -> addDetail(each.deadLetterTopic(), "dead letters of " + each));
         parts.applications().forEach(each -> addDetail(each.deadLetterTopic(), "dead letters of " + each));
     }
 
@@ -56,34 +58,52 @@ final class PipelinePicture {
                 parts.applications().stream()
                         .map(each -> new TopologyPicture.App(each.toString(), each.topology(), each.deadLetterTopic()))
                         .toList(),
-                parts.connectors().stream().map(PipelinePicture::connector).toList(),
+                Stream.concat(connectors(true), connectors(false)).toList(),
                 topicDetails);
     }
 
-    private static TopologyPicture.Connector connector(ConnectorDefinition connector) {
-        List<String> writes = new ArrayList<>(connector.isSource() ? connector.topics() : List.of());
-        Optional.ofNullable(connector.settings().deadLetterTopic()).ifPresent(writes::add);
-        return new TopologyPicture.Connector(
-                connector.toString(),
-                connector.system(),
-                connector.isSource() ? List.of() : connector.topics(),
-                writes);
+    private Stream<TopologyPicture.Connector> connectors(boolean isSource) {
+        return Stream.concat(
+                parts.connectors().stream()
+                        .filter(each -> each.isSource() == isSource)
+                        .map(each -> connector(
+                                each,
+                                each.system(),
+                                isSource,
+                                each.topics(),
+                                each.settings().deadLetterTopic())),
+                parts.plugins().stream()
+                        .filter(each -> each.isSource() == isSource)
+                        .map(each -> connector(
+                                each,
+                                PluginDefinition.system(each.config()),
+                                isSource,
+                                each.topicsAmong(parts.namedTopics()),
+                                each.deadLetterTopic())));
+    }
+
+    private static TopologyPicture.Connector connector(
+            Object name, String system, boolean isSource, List<String> topics, @Nullable String deadLetters) {
+        List<String> writes = new ArrayList<>(isSource ? topics : List.of());
+        Optional.ofNullable(deadLetters).ifPresent(writes::add);
+        return new TopologyPicture.Connector(name.toString(), system, isSource ? List.of() : topics, writes);
     }
 
     /** A topology alone has the format of Kafka Streams, which existing viewers read. */
     private String text() {
         if (parts.applications().size() == 1
                 && parts.connectors().isEmpty()
+                && parts.plugins().isEmpty()
                 && parts.topics().isEmpty()) {
             return parts.applications().get(0).topology().describe().toString();
         }
         StringBuilder text = new StringBuilder("Pipeline " + parts.id() + ":\n");
-        parts.connectors().stream().filter(ConnectorDefinition::isSource).forEach(each -> text.append(line(each)));
+        connectors(true).forEach(each -> text.append(line(each)));
         for (PipelineApplication each : parts.applications()) {
             String name = each + " (application.id=" + each.config().applicationId() + ")";
             text.append(line(inputs(each.topology()), name, each.writtenTopics()));
         }
-        parts.connectors().stream().filter(each -> !each.isSource()).forEach(each -> text.append(line(each)));
+        connectors(false).forEach(each -> text.append(line(each)));
         topicDetails.forEach(
                 (topic, lines) -> text.append("  topic " + topic + ": " + String.join(", ", lines) + "\n"));
         parts.applications()
@@ -98,8 +118,7 @@ final class PipelinePicture {
         return inputs;
     }
 
-    private static String line(ConnectorDefinition definition) {
-        TopologyPicture.Connector connector = connector(definition);
+    private static String line(TopologyPicture.Connector connector) {
         return line(connector.reads(), connector.name() + " (" + connector.system() + ")", connector.writes());
     }
 

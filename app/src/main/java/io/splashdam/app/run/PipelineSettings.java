@@ -3,6 +3,7 @@ package io.splashdam.app.run;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.streams.StreamsConfig;
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
  * @param connectors the keys that begin with {@code source.} or {@code sink.}
  * @param topics the keys that declare topics
  * @param broker the settings of the embedded broker, without the prefix {@code broker.}
+ * @param worker the keys for the worker of Kafka Connect: {@code plugins}, {@code connect} and {@code connect.*}
  */
 record PipelineSettings(
         List<Path> classpath,
@@ -48,7 +50,8 @@ record PipelineSettings(
         Map<String, String> shared,
         Map<String, String> connectors,
         Map<String, String> topics,
-        Map<String, String> broker) {
+        Map<String, String> broker,
+        Map<String, String> worker) {
     static final String NO_APPLICATION = "--app CLASS and --classpath JAR are needed";
 
     private static final Logger log = LoggerFactory.getLogger(PipelineSettings.class);
@@ -79,6 +82,9 @@ record PipelineSettings(
             connectors.replaceAll((key, value) ->
                     VARIABLE.matcher(value).replaceAll(found -> System.getenv(found.group(1)) == null ? "$1" : "$0"));
         }
+        // Without plugins, these keys may be settings of an application.
+        boolean hasPlugins = connectors.keySet().stream().anyMatch(key -> key.endsWith("." + PluginDefinition.CLASS));
+        Map<String, String> worker = take(left, key -> hasPlugins && key.matches("plugins|connect(\\..*)?"));
         Map<String, String> topics = take(left, TopicKeys::isDeclaration);
         Map<String, String> broker = broker(take(left, key -> key.startsWith("broker.")));
         String console = console(left.remove("console"), embedded == null ? Map.of() : broker, http);
@@ -113,7 +119,8 @@ record PipelineSettings(
                 left,
                 connectors,
                 topics,
-                broker);
+                broker,
+                worker);
     }
 
     /** Returns those of the shared settings that are only for Kafka's clients, which connectors use too. */

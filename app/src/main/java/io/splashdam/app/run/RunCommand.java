@@ -52,7 +52,8 @@ public final class RunCommand implements Callable<Integer> {
                     "A properties file with settings. The keys app, classpath, embedded, bootstrap, listen, http and"
                             + " console have the same meaning as the options. app.NAME.class defines one of several applications,"
                             + " topic.NAME.partitions a topic, and source.NAME.type=file|directory|jdbc|topic and"
-                            + " sink.NAME.type=file|jdbc|http connectors. docs/pipelines.md describes all keys.")
+                            + " sink.NAME.type=file|jdbc|http connectors. With connector.class instead of type, a connector is a"
+                            + " plugin of Kafka Connect. docs/pipelines.md describes all keys.")
     @Nullable
     Path file;
 

@@ -1,5 +1,7 @@
 package io.splashdam.app.run;
 
+import io.splashdam.app.worker.WorkerPlace;
+import io.splashdam.app.worker.WorkerSettings;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.console.ConsoleFactory;
@@ -7,7 +9,6 @@ import io.splashdam.broker.local.LocalException;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.PipelineEnd;
 import io.splashdam.connect.pipeline.PipelineParts;
-import io.splashdam.connect.runtime.ConnectorStatus;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.streams.DroppedRecords;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,7 +41,7 @@ final class Runner {
     private static final long START_CHECK_MS = 10;
     private static final long END_CHECK_MS = 20;
     private static final long CHECK_MS = 200;
-    private static final long STOP_TIMEOUT_S = 35;
+    private static final long STOP_TIMEOUT_S = 55;
 
     private final PrintStream out;
     private final PipelineDefinition definition;
@@ -48,7 +50,7 @@ final class Runner {
     private final @Nullable PlanReport planReport;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CountDownLatch stopRequested = new CountDownLatch(1);
-    private volatile @Nullable ConnectorStatus failedConnector;
+    private volatile @Nullable CommandFailure connectorFailure;
     private volatile boolean isClean;
 
     /**
@@ -79,7 +81,11 @@ final class Runner {
             Path data = definition.embedded();
             if (data == null) {
                 String bootstrap = String.valueOf(definition.bootstrap());
-                run(parts, KafkaCluster.at(bootstrap, Map.of()), "kafka=" + bootstrap);
+                run(
+                        parts,
+                        KafkaCluster.at(bootstrap, Map.of()),
+                        "kafka=" + bootstrap,
+                        worker -> WorkerPlace.at(bootstrap, definition.clientSettings(), worker));
             } else {
                 runEmbedded(parts, data);
             }
@@ -134,9 +140,15 @@ final class Runner {
         try (Splashdam splashdam = open(data)) {
             splashdam.broker().config().warnings().forEach(log::warn);
             Integer port = definition.settings().listen();
-            String where = port == null ? "data=" + data : "kafka=" + splashdam.listen(port) + " data=" + data;
+            String kafka = port == null ? null : splashdam.listen(port);
+            String where = kafka == null ? "data=" + data : "kafka=" + kafka + " data=" + data;
             ConsoleFactory.Server console = splashdam.broker().console();
-            run(parts, Embedded.on(splashdam), console == null ? where : where + " console=" + console.url());
+            run(
+                    parts,
+                    Embedded.on(splashdam),
+                    console == null ? where : where + " console=" + console.url(),
+                    worker -> WorkerPlace.inBroker(
+                            splashdam.broker(), data, () -> kafka == null ? splashdam.listen(0) : kafka));
         }
     }
 
@@ -157,7 +169,9 @@ final class Runner {
         return node.open();
     }
 
-    private void run(PipelineParts parts, LogClient logClient, String where) throws InterruptedException {
+    private void run(
+            PipelineParts parts, LogClient logClient, String where, Function<WorkerSettings, WorkerPlace> place)
+            throws InterruptedException {
         long beginNs = System.nanoTime();
         ConnectorProgress progress = new ConnectorProgress(beginNs);
         Pipeline pipeline = new Pipeline(parts, logClient, definition.clientSettings());
@@ -167,17 +181,24 @@ final class Runner {
             }
             return;
         }
-        pipeline.connectors().onFailure(this::onFailure);
+        pipeline.connectors()
+                .onFailure(status ->
+                        onFailure(new CommandFailure(ExitCode.FAILED, status.name() + ": " + status.error(), "")));
         try (pipeline;
-                var servers = new HttpServers()) {
+                var servers = new HttpServers();
+                var plugins = new PipelinePlugins()) {
             servers.open(definition, pipeline, logClient);
-            start(pipeline, parts);
+            if (await(pipeline, plugins.open(definition, place, this::onFailure))) {
+                start(pipeline, parts);
+            }
             if (await(pipeline, pipeline::isOpen)) {
-                print("running application.id=" + parts.id() + " " + where + servers.addresses() + " ms="
-                        + (System.nanoTime() - beginNs) / 1_000_000);
+                print("running application.id=" + parts.id() + " " + where + servers.addresses() + plugins.address()
+                        + " ms=" + (System.nanoTime() - beginNs) / 1_000_000);
                 if (await(pipeline, pipeline.loadTables(isEnding)::advance)) {
                     pipeline.release();
-                    follow(pipeline, progress);
+                    if (await(pipeline, plugins.start(pipeline.connectors()))) {
+                        follow(pipeline, plugins, progress);
+                    }
                 }
             }
         }
@@ -207,10 +228,14 @@ final class Runner {
         return false;
     }
 
-    private void follow(Pipeline pipeline, ConnectorProgress progress) throws InterruptedException {
+    private void follow(Pipeline pipeline, PipelinePlugins plugins, ConnectorProgress progress)
+            throws InterruptedException {
         try (@Nullable PipelineEnd end = isEnding ? pipeline.end(closesWindows) : null) {
             while (keepsRunning(pipeline, end == null ? CHECK_MS : END_CHECK_MS) && (end == null || !end.advance())) {
                 print(progress.line(pipeline.status(), System.nanoTime()));
+            }
+            while (end != null && !plugins.isDrained() && keepsRunning(pipeline, CHECK_MS)) {
+                // Sinks of Kafka Connect commit at their own intervals.
             }
         } catch (IllegalStateException e) {
             // An application that fails while it closes its windows has the better message.
@@ -225,9 +250,9 @@ final class Runner {
     }
 
     /** Called on the thread of the connector. The first failure is kept, because it may cause the others. */
-    private synchronized void onFailure(ConnectorStatus status) {
-        if (failedConnector == null) {
-            failedConnector = status;
+    private synchronized void onFailure(CommandFailure failure) {
+        if (connectorFailure == null) {
+            connectorFailure = failure;
         }
         stopRequested.countDown();
     }
@@ -243,9 +268,9 @@ final class Runner {
                 throw new CommandFailure(codeOf(failure), name + failure.getMessage(), "");
             }
         }
-        ConnectorStatus failed = failedConnector;
+        CommandFailure failed = connectorFailure;
         if (failed != null) {
-            throw new CommandFailure(ExitCode.FAILED, failed.name() + ": " + failed.error(), "");
+            throw failed;
         }
         if (!apps.stream().allMatch(app -> app.state().hasCompletedShutdown())) {
             throw new CommandFailure(

@@ -1,5 +1,9 @@
 package io.splashdam.app.server;
 
+import io.splashdam.app.worker.ConnectWorker;
+import io.splashdam.app.worker.WorkerOptions;
+import io.splashdam.app.worker.WorkerPlace;
+import io.splashdam.app.worker.WorkerSettings;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.ControlPlaneFactory;
@@ -30,6 +34,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,6 +52,7 @@ import picocli.CommandLine.Mixin;
             "  splashdam broker",
             "  splashdam broker --data /var/lib/splashdam --listen 127.0.0.1:9092",
             "  splashdam broker --console 127.0.0.1:8080     (then open http://127.0.0.1:8080)",
+            "  splashdam broker --connect 127.0.0.1:8083 --plugins ./plugins     (with Kafka Connect)",
             "  splashdam broker --config broker.properties --set log.retention.hours=24",
             "  splashdam broker --listen 0.0.0.0:9092 --set advertised.listeners=PLAINTEXT://db1.example:9092",
             "  splashdam broker --set listeners=PLAINTEXT://:9092,PLAINTEXT_HOST://:29092 \\",
@@ -69,11 +75,18 @@ import picocli.CommandLine.Mixin;
             "With --quorum and --set process.roles=controller, a node runs a controller without a broker."
         })
 public final class BrokerCommand implements Callable<Integer> {
+    private static final long WORKER_RESTART_S = 10;
+
     private final Terminal terminal;
     private final @Nullable Preloading preloading;
 
     @Mixin
     private final BrokerOptions options = new BrokerOptions();
+
+    @Mixin
+    private final WorkerOptions workerOptions = new WorkerOptions();
+
+    private @Nullable WorkerSettings worker;
 
     /** Creates the command for its help text. */
     public BrokerCommand(Terminal terminal) {
@@ -94,6 +107,7 @@ public final class BrokerCommand implements Callable<Integer> {
     public Integer call() {
         BrokerConfig config = options.config(terminal);
         config.warnings().forEach(warning -> terminal.err().println("warning: " + warning));
+        worker = workerOptions.isRequested() ? workerOptions.settings().requireFiles() : null;
         Path data = options.dataDirectory(config);
         if (preloading != null) {
             preloading.await();
@@ -147,11 +161,41 @@ public final class BrokerCommand implements Callable<Integer> {
             warnIfControllerIsExposed(config);
             broker.markReady();
             printReady(listeners, broker.console(), data);
-            awaitStop(stopped, controlPlane == null ? new CompletableFuture<>() : controlPlane.failure());
+            CompletableFuture<String> failure =
+                    controlPlane == null ? new CompletableFuture<>() : controlPlane.failure();
+            if (worker != null) {
+                Listener first = listeners.get(0);
+                String host = first.host().matches("|0\\.0\\.0\\.0|[0:]+") ? "localhost" : first.host();
+                runWorker(
+                        worker,
+                        WorkerPlace.inBroker(broker, data, () -> address(host, first.port())),
+                        broker,
+                        CompletableFuture.anyOf(stopped, failure));
+            }
+            awaitStop(stopped, failure);
         } catch (CompletionException e) {
             throw failure("", Objects.requireNonNullElse(e.getCause(), e));
         }
         return !broker.isAbandoned();
+    }
+
+    /** The worker stops before the broker, while it can still commit. Only its settings and its port can end the broker. */
+    private void runWorker(
+            WorkerSettings settings, WorkerPlace place, Broker broker, CompletableFuture<Object> stopped) {
+        while (!stopped.isDone()) {
+            try (var running = new ConnectWorker(settings, place, List.of())) {
+                running.shown().showOn(broker.site());
+                running.serve(terminal.out(), stopped);
+            } catch (CommandFailure e) {
+                if (e.exitCode() != ExitCode.FAILED) {
+                    throw e;
+                }
+                terminal.err().println("warning: " + e.line() + ". It starts again in " + WORKER_RESTART_S + " s");
+                stopped.copy()
+                        .completeOnTimeout("", WORKER_RESTART_S, TimeUnit.SECONDS)
+                        .join();
+            }
+        }
     }
 
     private static @Nullable ControlPlane joinCluster(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
@@ -163,6 +207,9 @@ public final class BrokerCommand implements Callable<Integer> {
     }
 
     private void runController(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
+        if (worker != null) {
+            throw CommandFailure.usage("--connect requires the role broker", "run `splashdam connect` instead");
+        }
         try (var node =
                 ControlPlaneFactory.load().startController(config, disk(data), InstantSource.system(), stopped)) {
             Endpoint consoleAt = config.console().listen();

@@ -9,6 +9,7 @@ import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.ResetMarker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,10 @@ public final class Pipeline implements AutoCloseable {
     /** Runs the checks of the topics and of all applications. Returns the topics that have to be created. */
     private List<TopicDefinition> check() {
         List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);
+        if (!parts.plugins().isEmpty()) {
+            // Unlike our own sources, plugins do not notice that an unfinished reset has emptied their topics.
+            var unused = ResetMarker.generation(logClient, parts.id());
+        }
         apps.forEach(app -> app.internals().check(partitionCounts(missing)));
         new RenameCheck(parts, logClient).verify();
         return missing;
@@ -125,7 +130,7 @@ public final class Pipeline implements AutoCloseable {
         log.info(
                 "Started pipeline {} with {} connectors",
                 parts.id(),
-                parts.connectors().size());
+                parts.connectors().size() + parts.plugins().size());
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.splashdam.connect.pipeline;
 
+import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.ConnectorRef;
@@ -21,7 +22,29 @@ public final class PipelineConnectors {
      */
     public static List<ConnectorDefinition> parse(Map<String, String> definitions) {
         List<ConnectorDefinition> all = new ArrayList<>();
-        byConnector(definitions).forEach((prefix, keys) -> all.add(read(prefix, keys)));
+        byConnector(definitions).forEach((prefix, keys) -> {
+            if (!keys.containsKey(PluginDefinition.CLASS)) {
+                all.add(read(prefix, keys));
+            }
+        });
+        return all;
+    }
+
+    /** Returns the connectors that {@link #parse} leaves out: those with a {@code connector.class} of Kafka Connect. */
+    public static List<PluginDefinition> plugins(String pipeline, Map<String, String> definitions) {
+        List<PluginDefinition> all = new ArrayList<>();
+        byConnector(definitions).forEach((prefix, keys) -> {
+            if (keys.containsKey(PluginDefinition.CLASS)) {
+                // The worker replaces the variables itself, but would pass on the placeholder of one that is not set.
+                var unused = new ConnectorProperties(prefix, keys).withPrefix("");
+                try {
+                    all.add(PluginDefinition.parse(
+                            pipeline, prefix.split("\\.", -1)[1], prefix.startsWith("source."), keys));
+                } catch (IllegalArgumentException e) {
+                    throw new IllegalArgumentException(prefix + e.getMessage(), e);
+                }
+            }
+        });
         return all;
     }
 

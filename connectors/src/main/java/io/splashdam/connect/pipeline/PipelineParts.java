@@ -1,5 +1,6 @@
 package io.splashdam.connect.pipeline;
 
+import io.splashdam.connect.plugin.PluginDefinition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,21 +17,37 @@ import java.util.stream.Stream;
  * @param id the name under which the progress of the connectors is stored
  * @param connectors all connectors, including those that the topologies declare
  * @param topics the declared topics
+ * @param plugins the connectors of Kafka Connect. {@link Pipeline} creates their topics, and {@code splashdam run} runs them
  */
 public record PipelineParts(
         String id,
         List<PipelineApplication> applications,
         List<ConnectorDefinition> connectors,
-        List<TopicDefinition> topics) {
+        List<TopicDefinition> topics,
+        List<PluginDefinition> plugins) {
+    /** Describes a pipeline without plugins. */
+    public PipelineParts(
+            String id,
+            List<PipelineApplication> applications,
+            List<ConnectorDefinition> connectors,
+            List<TopicDefinition> topics) {
+        this(id, applications, connectors, topics, List.of());
+    }
+
     /** Throws an {@link IllegalArgumentException} if two parts would store their progress under the same name. */
     public PipelineParts {
         applications = List.copyOf(applications);
         connectors = List.copyOf(connectors);
         topics = List.copyOf(topics);
+        plugins = List.copyOf(plugins);
         Map<String, Object> byGroup = new HashMap<>();
         Map<String, Object> byName = new HashMap<>();
         for (PipelineApplication application : applications) {
             claim(byGroup, "consumer group", application.config().applicationId(), application);
+        }
+        plugins.forEach(plugin -> claim(byName, "name", plugin.name(), plugin));
+        if (!plugins.isEmpty()) {
+            claim(byGroup, "consumer group", PluginDefinition.groupOfWorkers(id), "the worker of Kafka Connect");
         }
         for (ConnectorDefinition connector : connectors) {
             claim(byName, "name", connector.name(), connector);
@@ -50,16 +67,23 @@ public record PipelineParts(
 
     /** Returns a copy whose sources end when they have read all existing data. */
     public PipelineParts once() {
+        for (PluginDefinition plugin : plugins) {
+            if (plugin.isSource()) {
+                throw new IllegalArgumentException(
+                        plugin + ": a source of Kafka Connect has no end; run without --exit-at-end");
+            }
+        }
         return new PipelineParts(
                 id,
                 applications,
                 connectors.stream().map(ConnectorDefinition::once).toList(),
-                topics);
+                topics,
+                plugins);
     }
 
     /** Returns a copy with these declared topics. */
     public PipelineParts withTopics(List<TopicDefinition> declared) {
-        return new PipelineParts(id, applications, connectors, declared);
+        return new PipelineParts(id, applications, connectors, declared, plugins);
     }
 
     /** Returns the topics that applications and connectors name. */
@@ -72,6 +96,8 @@ public record PipelineParts(
     /** Returns true if a part names a topic, reads it by a pattern, or may choose it for a record. */
     public boolean mayUse(String topic) {
         return namedTopics().contains(topic)
+                || plugins.stream()
+                        .anyMatch(each -> each.topicsAmong(Set.of(topic)).contains(topic))
                 || applications.stream().anyMatch(each -> each.choosesTopics() || each.matches(topic));
     }
 
@@ -80,6 +106,7 @@ public record PipelineParts(
         Map<String, List<String>> readers = new TreeMap<>();
         applications.forEach(each -> add(readers, each.topology().sourceTopics(), each));
         connectors.stream().filter(each -> !each.isSource()).forEach(each -> add(readers, each.topics(), each));
+        plugins.stream().filter(each -> !each.isSource()).forEach(each -> add(readers, each.topics(), each));
         return readers;
     }
 
@@ -91,6 +118,12 @@ public record PipelineParts(
             add(writers, Stream.ofNullable(each.settings().deadLetterTopic()).toList(), each);
         }
         applications.forEach(each -> add(writers, each.writtenTopics(), each));
+        plugins.forEach(each -> add(
+                writers,
+                each.isSource()
+                        ? each.topics()
+                        : Stream.ofNullable(each.deadLetterTopic()).toList(),
+                each));
         return writers;
     }
 

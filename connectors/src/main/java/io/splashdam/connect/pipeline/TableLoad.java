@@ -50,6 +50,11 @@ public final class TableLoad {
         this.connectors = connectors;
         this.isEnding = isEnding;
         parts.applications().forEach(each -> addTables(each.topology()));
+        parts.plugins().stream()
+                .filter(each -> each.isSource() && each.topics().stream().anyMatch(tables::contains))
+                .forEach(each -> log.warn(
+                        "{} does not say when it has filled its tables, so a stream that is joined with them misses the rows that it has not copied yet",
+                        each));
         // The copy of a live topic may never find its input idle.
         this.sources = parts.connectors().stream()
                 .filter(each -> each.isSource() && tables.contains(each.topic()))

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +67,16 @@ public final class ConnectRunner implements AutoCloseable {
      */
     public synchronized void showOn(Site site) {
         sites.add(site);
+    }
+
+    /** Returns the sites that show the connectors. */
+    public synchronized List<Site> sites() {
+        return List.copyOf(sites);
+    }
+
+    /** Sends further reports to the cluster's console, until the returned action is run. */
+    public Runnable pushReports(Supplier<PushedReports> reports) {
+        return logClient.pushReports(reports);
     }
 
     /**

@@ -134,6 +134,7 @@ public final class Postgres implements AutoCloseable {
                         Integer.toString(port),
                         "-k",
                         directory.toString(),
+                        "--wal_level=logical",
                         "-h",
                         "127.0.0.1"))
                 .directory(new File("/tmp"))
@@ -150,6 +151,10 @@ public final class Postgres implements AutoCloseable {
     public void stop(String mode) throws IOException, InterruptedException {
         run(asUser("pg_ctl", "-D", data(), "-m", mode, "-w", "stop"));
         server.waitFor();
+    }
+
+    public int port() {
+        return port;
     }
 
     public String url() {

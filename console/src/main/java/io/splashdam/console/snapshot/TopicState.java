@@ -3,6 +3,7 @@ package io.splashdam.console.snapshot;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.console.report.NodeReport.Replica;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Describes a topic.
@@ -18,6 +19,9 @@ public record TopicState(TopicImage image, Map<Integer, Replica> leaders, double
         return image.name();
     }
 
+    private static final Pattern OF_WORKERS =
+            Pattern.compile("(splashdam-workers|.*-plugins)-(configs|offsets|status)");
+
     /** Returns true for the topics that brokers, applications and connectors keep for themselves. */
     public boolean isInternal() {
         String name = name();
@@ -26,6 +30,7 @@ public record TopicState(TopicImage image, Map<Integer, Replica> leaders, double
                 || name.endsWith(REPARTITION)
                 || name.endsWith("-store-definitions")
                 || name.endsWith("-connect-offsets")
+                || OF_WORKERS.matcher(name).matches()
                 || name.endsWith("-splashdam-reset");
     }
 

@@ -99,6 +99,12 @@ public final class JsonSerde<T> implements CodecSerde<T> {
         }
     }
 
+    /** Kafka Connect's JsonConverter writes some tombstones as the text {@code null}. */
+    @Override
+    public boolean mayBeNull(byte[] bytes, int at, int length) {
+        return length > 1 && (Character.isWhitespace(bytes[at]) || (bytes[at] == 'n' && bytes[at + 1] == 'u'));
+    }
+
     /** Returns Jackson's message with the path of the field. */
     private static String reason(JsonProcessingException failure) {
         return path(failure) + failure.getOriginalMessage();

@@ -16,22 +16,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
+import org.apache.kafka.common.security.auth.Login;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks the login of an HTTP request by logging in to the cluster with it. Thread-safe. */
-final class ClusterUsers implements HttpUsers {
+public final class ClusterUsers implements HttpUsers {
     private static final Logger log = LoggerFactory.getLogger(ClusterUsers.class);
     private static final int TIMEOUT_MS = 5_000;
     private static final long CACHE_MS = 10_000;
@@ -39,16 +44,17 @@ final class ClusterUsers implements HttpUsers {
 
     private final Map<String, Object> settings;
     private final String mechanism;
-    private final String group;
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    private final Predicate<Admin> isAllowed;
     private final String salt = UUID.randomUUID().toString();
 
     /** The hashes of the logins that were admitted recently. */
     private final Set<ByteBuffer> admitted = ConcurrentHashMap.newKeySet();
 
-    private ClusterUsers(Map<String, Object> settings, String mechanism, String group) {
+    private ClusterUsers(Map<String, Object> settings, String mechanism, Predicate<Admin> isAllowed) {
         this.settings = settings;
         this.mechanism = mechanism;
-        this.group = group;
+        this.isAllowed = isAllowed;
     }
 
     /**
@@ -57,6 +63,30 @@ final class ClusterUsers implements HttpUsers {
      * @throws StartFailure if the application logs in without a password
      */
     static HttpUsers of(Map<String, Object> settings, String group) {
+        // Removing an unknown member requires READ, changes nothing, and also works while the group does not exist.
+        return of(settings, admin -> {
+            var nobody = new MemberToRemove("login-check-" + UUID.randomUUID());
+            join(admin.removeMembersFromConsumerGroup(group, new RemoveMembersFromConsumerGroupOptions(List.of(nobody)))
+                    .memberResult(nobody));
+            return true;
+        });
+    }
+
+    /** Returns the users with ALTER on the cluster, under the same conditions. */
+    public static HttpUsers administrators(Map<String, Object> settings) {
+        return of(settings, admin -> {
+            Set<AclOperation> allowed =
+                    join(admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
+                            .authorizedOperations());
+            return allowed != null && allowed.contains(AclOperation.ALTER);
+        });
+    }
+
+    private static <T> T join(KafkaFuture<T> response) {
+        return response.toCompletionStage().toCompletableFuture().join();
+    }
+
+    private static HttpUsers of(Map<String, Object> settings, Predicate<Admin> isAllowed) {
         String protocol =
                 String.valueOf(settings.get("security.protocol")).strip().toUpperCase(Locale.ROOT);
         String mechanism = String.valueOf(settings.get("sasl.mechanism")).strip();
@@ -72,7 +102,7 @@ final class ClusterUsers implements HttpUsers {
                     "Cannot check the passwords of state queries, because the application uses neither PLAIN nor SCRAM;"
                             + " set state.server.login.required=false, and protect the port in another way");
         }
-        return new ClusterUsers(settings, mechanism, group);
+        return new ClusterUsers(settings, mechanism, isAllowed);
     }
 
     @Override
@@ -90,7 +120,16 @@ final class ClusterUsers implements HttpUsers {
         if (admitted.contains(key)) {
             return Verdict.ALLOWED;
         }
-        Verdict verdict = ask(login);
+        Thread thread = Thread.currentThread();
+        ClassLoader ofCaller = thread.getContextClassLoader();
+        // The client loads classes by their names, and the threads of Kafka Connect have another version of them.
+        thread.setContextClassLoader(loader);
+        Verdict verdict;
+        try {
+            verdict = ask(login);
+        } finally {
+            thread.setContextClassLoader(ofCaller);
+        }
         if (verdict == Verdict.ALLOWED && admitted.size() < MAX_CACHED_LOGINS && admitted.add(key)) {
             CompletableFuture.delayedExecutor(CACHE_MS, TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(() -> admitted.remove(key));
@@ -98,16 +137,9 @@ final class ClusterUsers implements HttpUsers {
         return verdict;
     }
 
-    /** Removing an unknown member requires READ, changes nothing, and also works while the group does not exist. */
     private Verdict ask(Login login) {
-        var nobody = new MemberToRemove("login-check-" + UUID.randomUUID());
         try (Admin admin = Admin.create(settingsOf(login))) {
-            admin.removeMembersFromConsumerGroup(group, new RemoveMembersFromConsumerGroupOptions(List.of(nobody)))
-                    .memberResult(nobody)
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .join();
-            return Verdict.ALLOWED;
+            return isAllowed.test(admin) ? Verdict.ALLOWED : Verdict.DENIED;
         } catch (CompletionException e) {
             return verdictOf(e.getCause());
         } catch (KafkaException e) {
@@ -125,7 +157,7 @@ final class ClusterUsers implements HttpUsers {
         if (failure instanceof SaslAuthenticationException) {
             return Verdict.UNKNOWN_USER;
         }
-        log.warn("Cannot check the login of a state query: {}", String.valueOf(failure));
+        log.warn("Cannot check the login of an HTTP request: {}", String.valueOf(failure));
         return Verdict.UNAVAILABLE;
     }
 

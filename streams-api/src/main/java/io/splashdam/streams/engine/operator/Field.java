@@ -100,6 +100,13 @@ public final class Field {
         return object == null && codec == null;
     }
 
+    /** Deserializes bytes that may stand for null, so that {@link #isNull} is right. */
+    public void detectNull() {
+        if (codec != null && codec.mayBeNull(bytes, at, length)) {
+            get();
+        }
+    }
+
     /**
      * Returns the object, or null if the field is null.
      *

@@ -11,8 +11,13 @@ public final class CompactedTopic {
 
     /** Returns the last committed value of each key. The topic must exist. */
     public static Map<String, String> read(LogClient logClient, String topic) {
+        return read(logClient, topic, 0);
+    }
+
+    /** Returns the same for one of several partitions. */
+    public static Map<String, String> read(LogClient logClient, String topic, int partition) {
         Map<String, String> values = new LinkedHashMap<>();
-        try (ChangelogReader reader = logClient.changelog(topic, 0)) {
+        try (ChangelogReader reader = logClient.changelog(topic, partition)) {
             long at = reader.beginningOffset();
             while (at < reader.endOffset()) {
                 at = reader.read(at, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> {

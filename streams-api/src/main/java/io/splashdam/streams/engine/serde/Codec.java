@@ -49,6 +49,11 @@ public interface Codec<T> {
         return null;
     }
 
+    /** Returns true if these bytes may stand for null, so that a source has to read them at once. */
+    default boolean mayBeNull(byte[] bytes, int at, int length) {
+        return false;
+    }
+
     /** Returns the codec that decides about the bytes, if this one only wraps it. */
     default Codec<T> format() {
         return this;

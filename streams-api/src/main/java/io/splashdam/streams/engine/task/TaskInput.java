@@ -164,6 +164,8 @@ public final class TaskInput {
         }
         Row row = format.hasChanges() ? ChangeCodec.decode(raw, format.value()) : raw;
         row = isEager ? deserialize(row) : row;
+        row.key().detectNull();
+        row.value().detectNull();
         if (origin.offset() == Origin.NO_OFFSET || format.hasChanges()) {
             return row;
         }

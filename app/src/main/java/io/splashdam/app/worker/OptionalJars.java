@@ -1,0 +1,58 @@
+package io.splashdam.app.worker;
+
+import io.splashdam.shell.CommandFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Loads a part of the folder {@code connect/} apart from the jars of the process, which plugins must not see. */
+public enum OptionalJars {
+    WORKER,
+    INSTALLER;
+
+    /** Our own classes, the log, and the libraries with native code. */
+    private static final List<String> SHARED =
+            List.of("io.splashdam.", "org.slf4j.", "com.github.luben.zstd.", "net.jpountz.", "org.xerial.snappy.");
+
+    /** Returns the jars, or throws a {@link CommandFailure} if they are not installed. */
+    public List<Path> files() {
+        Path folder = Path.of(System.getProperty("splashdam.connect.dir", "connect"), name().toLowerCase(Locale.ROOT));
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.toString().endsWith(".jar"))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw CommandFailure.notFound(
+                    "Kafka Connect is not installed in " + folder,
+                    "copy the folder connect/ from the archive of this version");
+        }
+    }
+
+    /** Returns a new class loader for the jars. */
+    public ClassLoader loader() {
+        ClassLoader shared = new ClassLoader(ClassLoader.getPlatformClassLoader()) {
+            @Override
+            protected Class<?> findClass(String name) throws ClassNotFoundException {
+                return SHARED.stream().anyMatch(name::startsWith)
+                        ? OptionalJars.class.getClassLoader().loadClass(name)
+                        : super.findClass(name);
+            }
+        };
+        return new URLClassLoader(
+                "connect", files().stream().map(OptionalJars::url).toArray(URL[]::new), shared);
+    }
+
+    private static URL url(Path jar) {
+        try {
+            return jar.toUri().toURL();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.splashdam.app.worker;
+
+import io.splashdam.connect.plugin.Secrets;
+import io.splashdam.shell.ExitCode;
+import java.io.PrintStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Protects what plugins share with the process: it keeps secrets out of the log, and names a plugin that ends the process. */
+final class ProcessGuard implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(ProcessGuard.class);
+
+    private final Thread hook = new Thread(this::onExit, "connect-exit");
+    private final ClassLoader worker;
+
+    ProcessGuard(ClassLoader worker, Secrets secrets) {
+        this.worker = worker;
+
+        Runtime.getRuntime().addShutdownHook(hook);
+        // The filter stays, because a plugin that does not stop may go on logging.
+        System.setErr(new Filter(System.err instanceof Filter earlier ? earlier.target : System.err, secrets));
+    }
+
+    /** Loggers and stack traces use these two methods. */
+    private static final class Filter extends PrintStream {
+        private final PrintStream target;
+        private final Secrets secrets;
+
+        Filter(PrintStream target, Secrets secrets) {
+            super(target, true);
+            this.target = target;
+            this.secrets = secrets;
+        }
+
+        @Override
+        public void println(@Nullable String line) {
+            target.println(secrets.hide(String.valueOf(line)));
+        }
+
+        @Override
+        public void println(@Nullable Object line) {
+            println(String.valueOf(line));
+        }
+    }
+
+    /** Ends the process like a kill, which all parts recover from. The plugin's own exit code could mean success. */
+    private void onExit() {
+        Thread.getAllStackTraces().forEach((thread, frames) -> {
+            boolean isExiting = Stream.of(frames)
+                    .anyMatch(frame -> frame.getClassName().equals("java.lang.Runtime")
+                            && frame.getMethodName().equals("exit"));
+            if (isExiting && isOfWorker(thread.getContextClassLoader())) {
+                log.error(
+                        "A plugin has ended the process with System.exit, at {} in thread {}. No committed record is lost. Correct the plugin, remove it from the directory of plugins, or run it apart with `splashdam connect`",
+                        Stream.of(frames)
+                                .filter(frame -> frame.getModuleName() == null)
+                                .findFirst()
+                                .orElse(frames[0]),
+                        thread.getName());
+                Runtime.getRuntime().halt(ExitCode.FAILED.number());
+            }
+        });
+    }
+
+    private boolean isOfWorker(@Nullable ClassLoader loader) {
+        return loader != null && (loader == worker || isOfWorker(loader.getParent()));
+    }
+
+    @Override
+    public void close() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // The process is already ending.
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.splashdam.app.worker;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.PropertiesFile;
+import io.splashdam.streams.engine.kafka.ClusterUsers;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Describes the cluster of a worker.
+ *
+ * @param client the settings with which Kafka's clients reach it
+ * @param name belongs to no other living worker, and if possible to the predecessor of this one
+ * @param administrators who may use the REST API
+ */
+public record WorkerPlace(String bootstrap, Map<String, ?> client, String name, HttpUsers administrators) {
+    /**
+     * Describes the broker of this process. The worker logs in as the node, or as the administrator of a single broker.
+     *
+     * @param address returns a listener of a single broker
+     */
+    public static WorkerPlace inBroker(Broker broker, Path data, Supplier<String> address) {
+        HttpUsers administrators = broker.httpUsers(
+                user -> user.authorize(AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME));
+        String name = "node-" + broker.image().nodeId();
+        if (broker.controlPlane() != null) {
+            return new WorkerPlace(
+                    broker.client().bootstrapServers(), broker.client().clientSettings(), name, administrators);
+        }
+        Path login = data.resolve(SecurityDirectory.NAME).resolve("client.properties");
+        return new WorkerPlace(
+                address.get(), Files.exists(login) ? PropertiesFile.read(login, "") : Map.of(), name, administrators);
+    }
+
+    /** Describes a cluster in other processes, which checks the logins of the REST API. */
+    public static WorkerPlace at(String bootstrap, Map<String, ?> client, WorkerSettings settings) {
+        Map<String, Object> login = new HashMap<>(settings.security(client));
+        login.put("bootstrap.servers", bootstrap);
+        try {
+            return new WorkerPlace(
+                    bootstrap,
+                    client,
+                    settings.nameByAddress(),
+                    settings.requiresLogin() ? ClusterUsers.administrators(login) : HttpUsers.EVERYONE);
+        } catch (StartFailure e) {
+            throw CommandFailure.usage(
+                    "the passwords of the REST API cannot be checked, because the worker uses neither PLAIN nor SCRAM",
+                    "set " + WorkerSettings.LOGIN_REQUIRED
+                            + "=false for the worker, and protect the port in another way");
+        }
+    }
+}

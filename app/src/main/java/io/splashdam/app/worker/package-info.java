@@ -1,0 +1,8 @@
+/**
+ * Hosts the worker of Kafka Connect for {@code broker}, {@code run} and {@code connect}. The thread "connect-host" makes all
+ * calls into the worker's class loader (ADR 96).
+ */
+@NullMarked
+package io.splashdam.app.worker;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,22 @@
+package io.splashdam.connect.plugin;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Downloads jars from Maven repositories. */
+public interface PluginResolver {
+    /**
+     * Returns the jars of artifacts and of their dependencies, by unique file names.
+     *
+     * @param coordinates each as {@code GROUP:ARTIFACT[:EXTENSION[:CLASSIFIER]]:VERSION}
+     * @param excluded the ids of the artifacts to leave out, together with their dependencies
+     * @param onDownload receives the name of each jar that is not in the local repository; called on any thread
+     * @throws java.io.FileNotFoundException if no repository has one of the artifacts
+     */
+    Map<String, Path> resolve(List<String> coordinates, Set<String> excluded, Consumer<String> onDownload)
+            throws IOException;
+}

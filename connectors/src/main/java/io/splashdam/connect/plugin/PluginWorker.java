@@ -1,0 +1,54 @@
+package io.splashdam.connect.plugin;
+
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.console.ConnectorReport;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Represents a distributed worker of Kafka Connect. Its methods are called one after the other, with its class loader as
+ * that of the thread. They may block, and end if the thread is interrupted.
+ */
+public interface PluginWorker {
+    /**
+     * Holds what a worker gets from its process.
+     *
+     * @param settings those of Kafka's worker. No other process that is alive may have the same {@code client.id}
+     * @param administrators who may use the REST API
+     * @param declared the connectors of a pipeline, which replace its stored ones; empty outside of a pipeline
+     */
+    record Context(
+            Map<String, String> settings,
+            HttpUsers administrators,
+            List<PluginDefinition> declared,
+            Secrets secrets,
+            Listener listener) {}
+
+    /** Called on the worker's threads. */
+    interface Listener {
+        /** Receives all connectors at regular intervals. */
+        void onReports(List<ConnectorReport> reports);
+
+        /** Called when a connector or one of its tasks fails in this process. */
+        void onConnectorFailure(String connector, Throwable cause);
+
+        /** Called when the worker as a whole has stopped working. */
+        void onFailure(Throwable cause);
+    }
+
+    /**
+     * Loads the plugins, binds the port and validates the declared connectors. Returns the URL of the REST API.
+     *
+     * @throws IllegalArgumentException if a setting is invalid
+     */
+    String open(Context context) throws Exception;
+
+    /** Stores the declared connectors and joins the other workers. Returns when requests are served. */
+    void start() throws Exception;
+
+    /** Returns true if the declared sinks have committed all records that their topics have now. */
+    boolean isDrained() throws Exception;
+
+    /** Commits, and stops whatever has been started. */
+    void stop();
+}

@@ -1,0 +1,101 @@
+package io.splashdam.worker;
+
+import io.splashdam.broker.access.HttpGuard;
+import io.splashdam.broker.access.HttpUsers;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
+import org.apache.kafka.connect.runtime.rest.ConnectRestServer;
+import org.apache.kafka.connect.runtime.rest.RestClient;
+import org.glassfish.jersey.server.ResourceConfig;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Adds to Connect's REST server the checks of {@link Guard}, and the lags of the sinks. */
+final class GuardedServer extends ConnectRestServer {
+    private static final Logger log = LoggerFactory.getLogger(GuardedServer.class);
+
+    private final List<Object> additions = new ArrayList<>();
+    private final Guard guard;
+    private final boolean isLocal;
+
+    GuardedServer(DistributedConfig worker, HttpUsers administrators) {
+        super(worker.rebalanceTimeout(), new RestClient(worker), worker.originals());
+        List<String> exposed = config.listeners().stream()
+                .filter(listener -> !isLoopback(listener))
+                .toList();
+        for (String listener : exposed) {
+            if (!administrators.isSecured()) {
+                log.warn(
+                        "Whoever reaches {} can run code in this process without a login; run `splashdam secure`, listen on 127.0.0.1, or restrict access with a firewall",
+                        listener);
+            } else if (!listener.toLowerCase(Locale.ROOT).startsWith("https")) {
+                throw new ConfigException(
+                        "listeners",
+                        listener,
+                        "passwords would cross the network in plain text; listen on 127.0.0.1, or use https:// and set listeners.https.ssl.*");
+            }
+        }
+        String protocol = worker.getString(DistributedConfig.CONNECT_PROTOCOL_CONFIG);
+        if (administrators.isSecured() && !protocol.equalsIgnoreCase("sessioned")) {
+            throw new ConfigException(
+                    DistributedConfig.CONNECT_PROTOCOL_CONFIG,
+                    protocol,
+                    "everyone could send the requests of workers; remove the setting");
+        }
+        isLocal = exposed.isEmpty();
+        String loopbackName = isLocal ? URI.create(config.listeners().get(0)).getHost() : null;
+        guard = new Guard(
+                new HttpGuard(administrators, "ALTER on the cluster", loopbackName),
+                List.of(config.allowedOrigins().split(" *, *")));
+        additions.add(guard);
+    }
+
+    private static boolean isLoopback(String listener) {
+        try {
+            String host = URI.create(listener).getHost();
+            return host != null && InetAddress.getByName(host).isLoopbackAddress();
+        } catch (UnknownHostException e) {
+            throw new ConfigException("listeners", listener, "the host is unknown");
+        }
+    }
+
+    /** Returns true if only this machine can reach the server. */
+    boolean isLocal() {
+        return isLocal;
+    }
+
+    void serve(Herder herder, Monitor monitor) {
+        additions.add(new Lags(monitor));
+        initializeResources(herder);
+    }
+
+    @Override
+    protected void configureExtensions(ResourceConfig regular, ResourceConfig admin) {
+        super.configureExtensions(regular, admin);
+        additions.forEach(regular::register);
+        if (admin != null && !admin.isRegistered(guard)) {
+            admin.register(guard.copy());
+        }
+    }
+
+    /** Serves the number of offsets that each sink has not committed. Public for Jersey. */
+    @Path("/splashdam/lags")
+    public record Lags(Monitor monitor) {
+        @GET
+        @Produces(MediaType.APPLICATION_JSON)
+        public Map<String, Long> get() {
+            return monitor.lags();
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package io.splashdam.worker;
+
+import io.splashdam.connect.plugin.PluginWorker;
+import io.splashdam.connect.plugin.Secrets;
+import java.io.PrintStream;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
+import org.apache.kafka.connect.json.JsonConverter;
+import org.apache.kafka.connect.json.JsonConverterConfig;
+import org.apache.kafka.connect.runtime.Worker;
+import org.apache.kafka.connect.runtime.WorkerConfig;
+import org.apache.kafka.connect.runtime.WorkerConfigTransformer;
+import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
+import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
+import org.apache.kafka.connect.runtime.isolation.Plugins;
+import org.apache.kafka.connect.runtime.rest.RestClient;
+import org.apache.kafka.connect.runtime.rest.entities.ConfigInfos;
+import org.apache.kafka.connect.storage.ClusterConfigState;
+import org.apache.kafka.connect.storage.ConfigBackingStore;
+import org.apache.kafka.connect.storage.Converter;
+import org.apache.kafka.connect.storage.KafkaConfigBackingStore;
+import org.apache.kafka.connect.storage.KafkaOffsetBackingStore;
+import org.apache.kafka.connect.storage.KafkaStatusBackingStore;
+import org.apache.kafka.connect.storage.OffsetBackingStore;
+import org.apache.kafka.connect.storage.OffsetStorageReaderImpl;
+import org.apache.kafka.connect.storage.StatusBackingStore;
+import org.apache.kafka.connect.util.Callback;
+import org.apache.kafka.connect.util.ConnectUtils;
+import org.apache.kafka.connect.util.ConnectorTaskId;
+import org.apache.kafka.connect.util.SharedTopicAdmin;
+
+/** Adds to Kafka's herder a listener for failures, and access to its stores. Thread-safe. */
+final class Herder extends DistributedHerder {
+    private final PluginWorker.Context context;
+    private final OffsetBackingStore offsets;
+
+    private record Stores(ConfigBackingStore configs, OffsetBackingStore offsets, StatusBackingStore statuses) {}
+
+    private Herder(
+            DistributedConfig config,
+            Worker worker,
+            Stores stores,
+            URI url,
+            ConnectorClientConfigOverridePolicy policy,
+            PluginWorker.Context context) {
+        super(
+                config,
+                Time.SYSTEM,
+                worker,
+                config.kafkaClusterId(),
+                stores.statuses,
+                stores.configs,
+                url.toString(),
+                new RestClient(config),
+                policy,
+                List.of());
+        this.offsets = stores.offsets;
+        this.context = context;
+    }
+
+    static Herder create(
+            DistributedConfig config, Plugins plugins, SharedTopicAdmin topics, URI url, PluginWorker.Context context) {
+        String clients = ConnectUtils.clientIdBase(config);
+        var policy = plugins.newPlugin(
+                config.getString(WorkerConfig.CONNECTOR_CLIENT_POLICY_CLASS_CONFIG),
+                config,
+                ConnectorClientConfigOverridePolicy.class);
+        var offsets = new KafkaOffsetBackingStore(topics, () -> clients, json());
+        offsets.configure(config);
+        Worker worker = new Worker(url.getHost() + ":" + url.getPort(), Time.SYSTEM, plugins, config, offsets, policy);
+        var statuses = new KafkaStatusBackingStore(Time.SYSTEM, json(), topics, clients);
+        statuses.configure(config);
+        var configs = new KafkaConfigBackingStore(
+                json(), config, new SecretCollector(worker, context.secrets()), topics, clients);
+        return new Herder(config, worker, new Stores(configs, offsets, statuses), url, policy, context);
+    }
+
+    /** Sees the stored settings of connectors when their placeholders have been replaced, and before a plugin does. */
+    private static final class SecretCollector extends WorkerConfigTransformer {
+        private final WorkerConfigTransformer providers;
+        private final Secrets secrets;
+
+        SecretCollector(Worker worker, Secrets secrets) {
+            super(worker, Map.of());
+            this.providers = worker.configTransformer();
+            this.secrets = secrets;
+        }
+
+        @Override
+        public Map<String, String> transform(String connector, Map<String, String> config) {
+            Map<String, String> resolved = providers.transform(connector, config);
+            Optional.ofNullable(resolved).ifPresent(secrets::add);
+            return resolved;
+        }
+    }
+
+    /** Returns the format of the worker's own topics. */
+    static Converter json() {
+        var converter = new JsonConverter();
+        converter.configure(Map.of(JsonConverterConfig.SCHEMAS_ENABLE_CONFIG, false), false);
+        return converter;
+    }
+
+    String workerId() {
+        return worker.workerId();
+    }
+
+    ClusterConfigState configs() {
+        return configBackingStore.snapshot();
+    }
+
+    /** Returns the committed offsets of a source by its partitions. Blocks while a transaction on them is open. */
+    Map<Map<String, Object>, Map<String, Object>> offsetsOf(String source) {
+        try (var reader = new OffsetStorageReaderImpl(offsets, source, json(), json())) {
+            return reader.offsets(List.copyOf(offsets.connectorPartitions(source)));
+        }
+    }
+
+    @Override
+    public void validateConnectorConfig(Map<String, String> config, Callback<ConfigInfos> callback, boolean isLogged) {
+        try {
+            context.secrets().add(worker.configTransformer().transform(config));
+        } catch (RuntimeException e) {
+            callback.onCompletion(e, null);
+            return;
+        }
+        super.validateConnectorConfig(config, callback, isLogged);
+    }
+
+    @Override
+    public void onFailure(String connector, Throwable cause) {
+        super.onFailure(connector, withoutSecrets(cause));
+        context.listener().onConnectorFailure(connector, cause);
+    }
+
+    @Override
+    public void onFailure(ConnectorTaskId task, Throwable cause) {
+        super.onFailure(task, withoutSecrets(cause));
+        context.listener().onConnectorFailure(task.connector(), cause);
+    }
+
+    /** The stack trace goes into the status topic, and from there to all tools. */
+    @SuppressWarnings("serial")
+    private Throwable withoutSecrets(Throwable cause) {
+        return new Throwable() {
+            @Override
+            public void printStackTrace(PrintStream out) {
+                out.print(context.secrets().hide(Utils.stackTrace(cause)));
+            }
+        };
+    }
+}

@@ -1,0 +1,93 @@
+package io.splashdam.tests.connect;
+
+import static io.splashdam.tests.connect.Machine.command;
+import static io.splashdam.tests.connect.Machine.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs plugins from the file of a pipeline. */
+class PipelineIT extends WithPlugins {
+    private static final String RUN = "run p.properties --embedded data --console 127.0.0.1:0";
+    private static final String SOURCE =
+            keys("source.in.", TestPlugins.SOURCE, TestPlugins.STRINGS, "topic=numbers", "writes=numbers");
+    private static final String SINK =
+            keys("sink.out.", TestPlugins.SINK, TestPlugins.STRINGS, "topics=numbers", "file=lines");
+
+    private static String keys(String prefix, String... keys) {
+        return prefix + String.join("\n" + prefix, keys);
+    }
+
+    @Test
+    void aResetStartsSourceAndSinkAgain() throws Exception {
+        Path file = machine.write("p.properties", SOURCE, SINK, "connect.offset.storage.partitions=5");
+        assertThat(command(0, "run " + file + " --print text"))
+                .contains("source.in (Numbers) --> numbers", "numbers --> sink.out (Lines)");
+        var first = machine.start(RUN);
+        String console = first.field("console");
+        copy(20);
+        eventually(() -> assertThat(http("GET", console + "/api/connectors").body())
+                .contains("\"id\":\"p:in\"", "\"id\":\"p:out\""));
+        first.stop();
+
+        assertThat(command(
+                        0,
+                        "reset " + file + " --reread-sources --execute --embedded "
+                                + machine.directory.resolve("data")))
+                .contains("read again", "write again");
+        machine.write("lines");
+        machine.start(RUN);
+
+        copy(50);
+    }
+
+    @Test
+    void aChangedSinkWritesNothingWithItsOldSettings() throws Exception {
+        machine.write(
+                "p.properties",
+                keys("source.own.", "type=file", "path=input", "topic=numbers"),
+                SINK,
+                "connect.offset.flush.interval.ms=100");
+        machine.write("input", "a", "b");
+        machine.start(RUN + " --exit-at-end").awaitExit(0);
+        Files.writeString(machine.directory.resolve("input"), "c\n", StandardOpenOption.APPEND);
+
+        assertThat(machine.start(RUN + " --set sink.out.password=wrong").awaitExit(1))
+                .contains("sink.out: Connection for [hidden] refused");
+        machine.start(RUN + " --exit-at-end --set sink.out.file=other").awaitExit(0);
+
+        assertThat(machine.lines("lines")).containsExactly("a", "b");
+        assertThat(machine.lines("other")).containsExactly("c");
+    }
+
+    @Test
+    void nothingStartsIfAPluginIsMissing() throws Exception {
+        machine.write("p.properties", SOURCE, SINK);
+
+        assertThat(machine.start(RUN + " --set sink.out.connector.class=Nothing")
+                        .awaitExit(2))
+                .contains("sink.out: no plugin has connector.class=Nothing")
+                .doesNotContain("numbers", "\tat ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--exit-at-end, source.in: a source of Kafka Connect has no end",
+        "--set source.in.writes=, source.in.writes is missing",
+        "--set sink.out.file=${env:NOT_SET}, the environment variable NOT_SET is not set",
+        "--set connect.group.id=g, the pipeline determines this setting"
+    })
+    void refuses(String option, String message) throws IOException {
+        assertThat(command(
+                        2,
+                        "run " + machine.write("p.properties", SOURCE, SINK) + " --console off --embedded "
+                                + machine.directory.resolve("data") + " " + option))
+                .contains(message);
+    }
+}

@@ -1,0 +1,156 @@
+package io.splashdam.tests.connect;
+
+import static io.splashdam.tests.connect.Machine.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.connect.jdbc.Postgres;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands of samples/postgres/README.md, and kills the pipeline while both tables change. */
+class PostgresSampleIT {
+    private static final Path SAMPLES = Path.of("../../samples").toAbsolutePath();
+    private static final String JOIN =
+            "SELECT o.id, name, cents FROM orders o JOIN customers c ON c.id = customer ORDER BY 1";
+    private static final String REPORT = "SELECT * FROM report ORDER BY 1";
+
+    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final Random random = new Random(seed);
+    private long nextOrder = 4;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path temp;
+
+    @Test
+    void theTablesAreEqualAfterTwoKills() throws Exception {
+        run(2);
+    }
+
+    @Test
+    @Tag("soak")
+    void theTablesAreEqualAfterTenKills() throws Exception {
+        run(10);
+    }
+
+    private void run(int kills) throws Exception {
+        List<String> blocks = Pattern.compile("(?s)```sh\n(.*?)\n```")
+                .matcher(Files.readString(SAMPLES.resolve("postgres/README.md")))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+        Files.createSymbolicLink(temp.resolve("samples"), SAMPLES);
+        Files.createSymbolicLink(
+                Files.createDirectory(temp.resolve("bin")).resolve("splashdam"),
+                Machine.INSTALLATION.resolve("bin/splashdam"));
+        try (var postgres = Postgres.start();
+                var machine = new Machine(temp)) {
+            String address = Machine.freeAddress();
+            machine.environment.putAll(Map.of(
+                    "PGHOST",
+                    "127.0.0.1",
+                    "PGPORT",
+                    "" + postgres.port(),
+                    "PGUSER",
+                    "splashdam",
+                    "PGPASSWORD",
+                    "unchecked",
+                    "SPLASHDAM_CONNECT",
+                    address));
+            machine.start(List.of("sh", "-ec", blocks.get(1))).awaitExit(0);
+            String run =
+                    blocks.get(2).replace("bin/splashdam ", "").replace("&", "--listen 0 --set connect=" + address);
+            try (Connection shop = connect(postgres, "shop");
+                    Connection reports = connect(postgres, "reports")) {
+                var pipeline = machine.start(run);
+                pipeline.field("connect");
+                awaitEqual(shop, reports);
+                assertThat(machine.start(List.of("sh", "-ec", blocks.get(3))).awaitExit(0))
+                        .containsPattern("orders-shop +source +PostgresConnector +RUNNING");
+                for (int kill = 0; kill < kills; kill++) {
+                    changeUntilCopied(shop, reports);
+                    pipeline.kill();
+                    change(shop);
+                    pipeline = machine.start(run);
+                }
+                changeUntilCopied(shop, reports);
+                awaitEqual(shop, reports);
+                // Each change of an order has new cents, so a repeated change would be an equal record.
+                assertThat(Machine.command(
+                                        0,
+                                        "consume --topic shop.public.orders --from-beginning -e --isolation-level read_committed --bootstrap "
+                                                + pipeline.field("kafka"))
+                                .lines()
+                                .filter(line -> line.contains("cents")))
+                        .hasSizeGreaterThan((int) nextOrder)
+                        .doesNotHaveDuplicates();
+                pipeline.stop();
+            }
+        }
+    }
+
+    private static Connection connect(Postgres postgres, String database) throws SQLException {
+        return DriverManager.getConnection(postgres.url().replaceFirst("postgres$", database), "splashdam", "");
+    }
+
+    private void awaitEqual(Connection shop, Connection reports) {
+        eventually(() -> assertThat(rows(reports, REPORT))
+                .as("repeat with: mvn -pl tests/connect -am verify -Dtest=PostgresSampleIT -Dseed=" + seed)
+                .isNotEmpty()
+                .isEqualTo(rows(shop, JOIN)));
+    }
+
+    /** Returns while the latest changes are still on their way. */
+    private void changeUntilCopied(Connection shop, Connection reports) {
+        long first = nextOrder;
+        eventually(() -> {
+            change(shop);
+            assertThat(rows(reports, REPORT.replace("ORDER", "WHERE id > " + (first + 100) + " ORDER")))
+                    .isNotEmpty();
+        });
+    }
+
+    private void change(Connection shop) throws SQLException {
+        try (Statement sql = shop.createStatement()) {
+            for (int i = 0; i < 20; i++) {
+                int customer = random.nextInt(30);
+                long order = random.nextLong(nextOrder);
+                sql.execute("INSERT INTO orders VALUES (" + nextOrder++ + ", " + customer + ", 0)");
+                sql.execute(
+                        switch (random.nextInt(8)) {
+                            case 0 -> "DELETE FROM customers WHERE id = " + customer;
+                            case 1, 2 -> "DELETE FROM orders WHERE id = " + order;
+                            case 3, 4 ->
+                                "UPDATE orders SET cents = cents + 1, customer = " + customer + " WHERE id = " + order;
+                            default ->
+                                "INSERT INTO customers VALUES (" + customer + ", 'n" + nextOrder
+                                        + "') ON CONFLICT (id) DO UPDATE SET name = excluded.name";
+                        });
+            }
+        }
+    }
+
+    private static List<String> rows(Connection database, String query) throws SQLException {
+        try (Statement sql = database.createStatement();
+                ResultSet result = sql.executeQuery(query)) {
+            List<String> rows = new ArrayList<>();
+            while (result.next()) {
+                rows.add(result.getLong(1) + " " + result.getString(2) + " " + result.getLong(3));
+            }
+            return rows;
+        }
+    }
+}
