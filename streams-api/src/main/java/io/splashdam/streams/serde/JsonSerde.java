@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>So does writing an object with a field that would be left out, because it is not public and has no getter.
+ *
+ * <p>The text {@code null} in a topic is read like a tombstone.
  */
 public final class JsonSerde<T> implements CodecSerde<T> {
     private static final ObjectMapper DEFAULT_MAPPER = newMapper();

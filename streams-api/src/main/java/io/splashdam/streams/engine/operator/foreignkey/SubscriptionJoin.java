@@ -40,7 +40,8 @@ public final class SubscriptionJoin implements Operator {
             return;
         }
         TableView.Found found = in.key().isNull() ? TableView.Found.NOTHING : table.findLatest(in.key());
-        boolean isFound = !found.value().isNull();
+        // A store that was restored from its source topic may have bytes that stand for null.
+        boolean isFound = found.value().get() != null;
         boolean isAnswered = switch (subscription.instruction()) {
             case DELETE_KEY_NO_PROPAGATE -> false;
             case DELETE_KEY_AND_PROPAGATE, PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE -> true;
