@@ -541,7 +541,8 @@ public class KafkaStreams implements AutoCloseable {
      * includes suppressed changes and the unmatched records of left and outer joins. It should follow {@link
      * #awaitCaughtUp}. If several instances share the tasks, each of them has to call it, and they wait for each other.
      *
-     * <p>The windows remain closed, so that records for them are late in a later run.
+     * <p>The windows remain closed, so that records for them are late in a later run. They are not closed while
+     * a delay or retry before them holds records.
      *
      * @return true if everything has been committed in time. After a timeout, the next call continues. False if the
      *     application has stopped

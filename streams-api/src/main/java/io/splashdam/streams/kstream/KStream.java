@@ -886,7 +886,7 @@ public interface KStream<K, V> {
 
     /**
      * Forwards each record when the wall clock has passed its timestamp by {@code delay}. The record waits in a state
-     * store and keeps its timestamp and headers, so that later windows need a grace period of the same length. Kafka
+     * store and keeps its timestamp and headers, so that later windows need watermarks or a grace period. Kafka
      * Streams does not have this method.
      *
      * <pre>{@code

@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.runtime.Engine;
 import io.splashdam.streams.engine.runtime.GroupLayout;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.streams.processor.TaskId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,30 +30,40 @@ import org.slf4j.LoggerFactory;
  */
 public final class EndOfInput {
     private static final Logger log = LoggerFactory.getLogger(EndOfInput.class);
-    private static final long OTHERS_CHECK_MS = 50;
+    private static final long CHECK_MS = 50;
 
     private final Lifecycle app;
+
     private final List<Step> steps = new ArrayList<>();
     // The results of the current step, one for each thread.
     private final List<CompletableFuture<Boolean>> futures = new ArrayList<>();
     private int next;
     private long deadlineNs;
-    private Set<TaskId> reported = Set.of();
+    private String reported = "";
 
-    /** @param number the place of the node in its sub-topology, from 1 */
-    private record Step(int subTopology, String node, int number) {}
+    /**
+     * @param number the place of the node in its sub-topology, from 1
+     * @param isAwaited true if the node releases records by the wall clock, and windows must not close before that
+     */
+    private record Step(int subTopology, String node, int number, boolean isAwaited) {
+        boolean isBlocked(Engine engine) {
+            return isAwaited && engine.holdsRecords(node);
+        }
+    }
 
     private record OpenStep(Step step, Set<TaskId> tasks) {}
 
     /** Creates the steps for the sub-topologies of a started application, which are given in topological order. */
     public EndOfInput(Lifecycle app, List<SubTopology> parts) {
         this.app = app;
+
+        List<String> awaited = new Upstream(app.started().topology()).delaysBeforeWindows();
         for (SubTopology part : parts) {
             for (int i = 0; i < part.nodes().size(); i++) {
                 if (part.nodes().get(i) instanceof ProcessorNode node
                         && !node.stores().isEmpty()
                         && !node.operator().emitsWatermarks()) {
-                    steps.add(new Step(part.id(), node.name(), i + 1));
+                    steps.add(new Step(part.id(), node.name(), i + 1, awaited.contains(node.name())));
                 }
             }
         }
@@ -75,10 +86,12 @@ public final class EndOfInput {
     private boolean runAlone() throws InterruptedException, TimeoutException {
         for (; next < steps.size(); next++) {
             Step step = steps.get(next);
-            if (futures.isEmpty()) {
+            if (step.isAwaited()) {
+                awaitReleased(step);
+            } else if (futures.isEmpty()) {
                 request(engine -> engine.endInput(step.subTopology(), step.node()));
             }
-            if (awaitThreads() && !catchUp()) {
+            if ((awaitThreads() || step.isAwaited()) && !catchUp()) {
                 return false;
             }
             futures.clear();
@@ -118,23 +131,41 @@ public final class EndOfInput {
     }
 
     private void take(OpenStep open) throws InterruptedException, TimeoutException {
-        boolean hasOwnTasks = onThreads(engine ->
-                engine.endInput(open.tasks(), open.step().node(), open.step().number()));
-        if (hasOwnTasks) {
-            return;
+        Step step = open.step();
+        if (step.isAwaited()) {
+            awaitReleased(step);
         }
-        if (System.nanoTime() - deadlineNs < 0) {
-            Thread.sleep(OTHERS_CHECK_MS);
-            return;
+        // A task with held records may have been assigned since.
+        if (!onThreads(
+                engine -> !step.isBlocked(engine) && engine.endInput(open.tasks(), step.node(), step.number()))) {
+            pause("the tasks " + open.tasks()
+                    + " of other instances have not ended their input. Each instance has to call endInput");
         }
-        if (!reported.equals(open.tasks())) {
-            reported = open.tasks();
-            log.warn(
-                    "Application {}: the tasks {} of other instances have not ended their input. Each instance has to call endInput",
-                    app.context().applicationId(),
-                    reported);
+    }
+
+    private void awaitReleased(Step step) throws InterruptedException, TimeoutException {
+        awaitThreads();
+        while (onThreads(step::isBlocked)) {
+            String reason = "the last windows are closed when "
+                    + app.started().topology().nodeLabel(step.node()) + " has forwarded the records that it holds";
+            report(reason);
+            pause(reason);
         }
-        throw new TimeoutException();
+    }
+
+    private void pause(String reason) throws InterruptedException, TimeoutException {
+        if (System.nanoTime() - deadlineNs >= 0) {
+            report(reason);
+            throw new TimeoutException();
+        }
+        Thread.sleep(CHECK_MS);
+    }
+
+    private void report(String reason) {
+        if (!reported.equals(reason)) {
+            reported = reason;
+            log.warn("Application {}: {}", app.context().applicationId(), reason);
+        }
     }
 
     private boolean onThreads(Predicate<Engine> step) throws InterruptedException, TimeoutException {

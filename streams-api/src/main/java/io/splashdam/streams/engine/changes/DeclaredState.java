@@ -11,16 +11,13 @@ import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
-import java.util.ArrayDeque;
+import io.splashdam.streams.engine.topology.Upstream;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -200,26 +197,10 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
 
     /** Returns the sources from which records reach some nodes, also through repartition topics. */
     private static List<SourceNode> sourcesBefore(ProcessorTopology topology, List<? extends TopologyNode> last) {
-        Map<String, TopologyNode> nodes = new HashMap<>();
-        topology.subTopologies().forEach(part -> part.nodes().forEach(node -> nodes.put(node.name(), node)));
-        List<SourceNode> sources = new ArrayList<>();
-        Set<String> seen = new HashSet<>();
-        Deque<TopologyNode> open = new ArrayDeque<>(last);
-        while (!open.isEmpty()) {
-            TopologyNode node = open.remove();
-            if (!seen.add(node.name())) {
-                continue;
-            }
-            node.parents().stream().map(nodes::get).forEach(open::add);
-            if (node instanceof SourceNode source) {
-                sources.add(source);
-                nodes.values().stream()
-                        .filter(other -> other instanceof SinkNode sink
-                                && topology.isRepartition(sink.topic())
-                                && source.topics().contains(sink.topic()))
-                        .forEach(open::add);
-            }
-        }
-        return sources;
+        return new Upstream(topology)
+                .of(last)
+                .filter(SourceNode.class::isInstance)
+                .map(SourceNode.class::cast)
+                .toList();
     }
 }

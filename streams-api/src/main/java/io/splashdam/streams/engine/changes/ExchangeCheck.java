@@ -82,7 +82,7 @@ final class ExchangeCheck {
     }
 
     private void expectSupported(AppSettings settings) {
-        if (!exchange.hasTopics() || topology.repartitions().isEmpty()) {
+        if (topology.repartitions().isEmpty()) {
             return;
         }
         WatermarkRoutes routes = TaskPlan.watermarkRoutes(topology);
@@ -98,15 +98,17 @@ final class ExchangeCheck {
         if (routes.returningTopics().isEmpty()) {
             return;
         }
-        stores(settings)
-                .forEach(store -> store.unordered().stream()
-                        .filter(routes.returningTopics()::contains)
-                        .forEach(topic -> {
-                            throw new StartFailure(
-                                    "Store " + store.label() + " gets records through " + topic
-                                            + ", which leads back to the tasks that it comes from, so that their watermark would overtake"
-                                            + " these records; set exchange=local, or repartition() the other input of the join or merge too");
-                        }));
+        for (DeclaredState.Store store : stores(settings).toList()) {
+            for (String topic : store.unordered()) {
+                boolean isHeld = routes.overtakesHeldRecords(topology, topic);
+                if (routes.returningTopics().contains(topic) && (isHeld || exchange.hasTopics())) {
+                    throw new StartFailure("Store " + store.label() + " gets records through " + topic
+                            + ", which leads back to the tasks that it comes from, so that their watermark would overtake these records; "
+                            + (isHeld ? "" : "set exchange=local, or ")
+                            + "repartition() the other input of the join or merge too");
+                }
+            }
+        }
     }
 
     private String findProblem() {

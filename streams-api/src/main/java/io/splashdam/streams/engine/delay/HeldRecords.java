@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StoredRow;
 import io.splashdam.streams.engine.operator.TaskThread;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.time.HeldTimes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -39,6 +40,9 @@ final class HeldRecords {
 
     private static final int PAGE_RECORDS = 512;
 
+    /** The watermark then waits for about a thousandth more records than necessary. */
+    private static final int MAX_TIME_RANGES = 4096;
+
     private final String name;
     private final Punctuations punctuations;
     private final TaskThread thread;
@@ -57,6 +61,8 @@ final class HeldRecords {
     private long leftMs;
     // The start of the next scan. All smaller keys have been released.
     private byte @Nullable [] rest;
+    // Null until the oldest timestamp is needed.
+    private @Nullable HeldTimes times;
 
     /**
      * Opens the store. A null serde stands for the application's default.
@@ -79,6 +85,19 @@ final class HeldRecords {
         // An earlier run may have left records in the store.
         this.callMs = context.progress().wallClockMs();
         this.call = punctuations.byWallClockFrom(name, callMs, 1, this::release);
+        context.progress().declareHeld(name, this::oldestMs);
+    }
+
+    private long oldestMs() {
+        if (times == null) {
+            times = new HeldTimes(MAX_TIME_RANGES);
+            try (StateCursor cursor = store.range(rest, MARK)) {
+                while (cursor.next()) {
+                    times.add(ByteBuffer.wrap(cursor.value()).getLong());
+                }
+            }
+        }
+        return times.oldestMs();
     }
 
     /** Returns true if no stored record is due at the given time. */
@@ -98,6 +117,9 @@ final class HeldRecords {
         write(in.key(), keySerde);
         write(in.value(), valueSerde);
         store.put(store.slot(key.array(), 0, key.size()), value.array(), 0, value.size());
+        if (times != null) {
+            times.add(in.timestampMs());
+        }
         if (atMs < callMs) {
             callAt(atMs);
         }
@@ -157,7 +179,11 @@ final class HeldRecords {
                     store.delete(cursor.key());
                     leftMs = dueMs;
                     rest = Arrays.copyOf(cursor.key(), cursor.key().length + 1);
-                    next.accept(read(ByteBuffer.wrap(cursor.value())));
+                    Row due = read(ByteBuffer.wrap(cursor.value()));
+                    if (times != null) {
+                        times.remove(due.timestampMs());
+                    }
+                    next.accept(due);
                 }
             }
         }

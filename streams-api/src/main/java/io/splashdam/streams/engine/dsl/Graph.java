@@ -205,7 +205,8 @@ public final class Graph {
         String store = name + "-store";
         builder.addStore(
                 new StoreSpec(store, ValueLayout.PLAIN, true),
-                StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde()));
+                StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde())
+                        .withRelease(StoreSerdes.Release.BY_WALL_CLOCK));
         builder.add(new ProcessorNode(name, List.of(parent), operator.apply(store), List.of(store)));
     }
 

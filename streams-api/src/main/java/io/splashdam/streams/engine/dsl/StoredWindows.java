@@ -5,6 +5,7 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.operator.window.WindowedChanges;
+import io.splashdam.streams.engine.time.Emit;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
@@ -39,7 +40,8 @@ record StoredWindows<K, A>(
     }
 
     StoreSerdes serdes() {
-        return windows.serdes(keys, values);
+        StoreSerdes serdes = windows.serdes(keys, values);
+        return changes.emit() == Emit.ON_WINDOW_CLOSE ? serdes.withRelease(StoreSerdes.Release.BY_EVENT_TIME) : serdes;
     }
 
     /** Returns the table whose changes a node forwards. */

@@ -20,15 +20,12 @@ record TaskWatermark(long timeMs, long idleAt) {
     /** A task that has not been heard from. */
     static final TaskWatermark UNKNOWN = new TaskWatermark(CombinedWatermark.NONE, ACTIVE);
 
-    /** A watermark that follows the wall clock is sent in such steps, so that one commit does not cause the next. */
-    private static final long WALL_CLOCK_STEP_MS = 500;
-
     boolean isIdle() {
         return idleAt != ACTIVE;
     }
 
-    boolean isWorthSendingAfter(TaskWatermark sent) {
-        return idleAt != sent.idleAt || timeMs - sent.timeMs >= (isIdle() ? WALL_CLOCK_STEP_MS : 1);
+    boolean isWorthSendingAfter(TaskWatermark sent, boolean isTimeDue) {
+        return idleAt != sent.idleAt || (isTimeDue && timeMs > sent.timeMs);
     }
 
     /** Returns a block with the partition, the difference to the previous time, and {@link #idleAt} of each task. */

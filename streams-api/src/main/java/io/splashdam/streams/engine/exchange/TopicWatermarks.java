@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.exchange;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.RawStore;
+import io.splashdam.streams.engine.task.NodeWatermarks;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.CombinedWatermark;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -27,6 +28,9 @@ import java.util.function.Consumer;
  */
 public final class TopicWatermarks {
     private static final byte[] KEY = {0};
+
+    /** The time of an idle task may follow the wall clock. It is sent at this interval, so that one commit does not cause the next. */
+    private static final long IDLE_INTERVAL_MS = 500;
 
     private final WatermarkRoutes routes;
     private final PackedOutputs outputs;
@@ -53,8 +57,8 @@ public final class TopicWatermarks {
         final Map<String, UpstreamWatermarks> upstream = new HashMap<>();
         final Set<String> unstored = new HashSet<>();
         final List<TopicPartition> sources = new ArrayList<>();
-        final List<String> downstream = new ArrayList<>();
-        TaskWatermark sent = TaskWatermark.UNKNOWN;
+        final Map<String, TaskWatermark> sent = new HashMap<>();
+        long sentAtMs;
 
         boolean combinesInputs() {
             return !upstream.isEmpty() || sources.size() > 1;
@@ -73,7 +77,7 @@ public final class TopicWatermarks {
             return;
         }
         State state = new State();
-        state.downstream.addAll(routes.outputs(part));
+        routes.outputs(part).forEach(topic -> state.sent.put(topic, TaskWatermark.UNKNOWN));
         WatermarkRoutes.sources(part).stream()
                 .filter(topic -> task.id().partition() < inputs.partitionCount(topic))
                 .forEach(topic ->
@@ -160,16 +164,20 @@ public final class TopicWatermarks {
     }
 
     /** Sends the watermarks that have changed, in one message for each partition. Returns false if there are none. */
-    public boolean send() {
+    public boolean send(long nowMs) {
         Map<String, Map<Integer, TaskWatermark>> changed = new HashMap<>();
         tasks.forEach((task, state) -> {
-            TaskWatermark now = new TaskWatermark(
-                    task.watermarks().watermarkMs(),
-                    task.watermarks().isIdle() ? position(state) : TaskWatermark.ACTIVE);
-            if (task.hasPassedWatermark() && now.isWorthSendingAfter(state.sent)) {
-                state.sent = now;
-                state.downstream.forEach(topic -> changed.computeIfAbsent(topic, any -> new TreeMap<>())
-                        .put(task.id().partition(), now));
+            boolean isTimeDue = !task.watermarks().isIdle() || Math.abs(nowMs - state.sentAtMs) >= IDLE_INTERVAL_MS;
+            for (Map.Entry<String, TaskWatermark> sent : state.sent.entrySet()) {
+                NodeWatermarks.Outgoing out = task.outgoingWatermark(sent.getKey());
+                TaskWatermark now =
+                        new TaskWatermark(out.timeMs(), out.isIdle() ? position(state) : TaskWatermark.ACTIVE);
+                if (now.isWorthSendingAfter(sent.getValue(), isTimeDue)) {
+                    sent.setValue(now);
+                    state.sentAtMs = nowMs;
+                    changed.computeIfAbsent(sent.getKey(), any -> new TreeMap<>())
+                            .put(task.id().partition(), now);
+                }
             }
         });
         changed.forEach(

@@ -5,6 +5,7 @@ import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,6 +47,17 @@ public final class WatermarkRoutes {
     /** Returns the topics that lead back to their writer or to a task before it, which cannot wait for itself. */
     public Set<String> returningTopics() {
         return returning;
+    }
+
+    /** Returns true if records for a topic may be held by an operator for which the watermark of its reader does not wait. */
+    public boolean overtakesHeldRecords(ProcessorTopology topology, String topic) {
+        List<String> awaited = topology.subTopologies().stream()
+                .filter(part -> part.sources().stream()
+                        .anyMatch(source -> source.topics().contains(topic)))
+                .flatMap(part -> inputs(part).stream())
+                .toList();
+        Upstream upstream = new Upstream(topology);
+        return !upstream.holdersBefore(awaited).containsAll(upstream.holdersBefore(List.of(topic)));
     }
 
     /** Returns a topology in which the reader of each topic has a store for the watermarks that it has received. */

@@ -95,21 +95,26 @@ public final class Punctuations {
 
     /** Runs the punctuations that are due at a stream time. Returns true if there were any. */
     public boolean runByStreamTime(long streamTimeMs) {
-        return streamTimeMs != TaskProgress.NONE && run(byStreamTime, streamTimeMs);
+        return streamTimeMs != TaskProgress.NONE && run(byStreamTime, null, streamTimeMs);
+    }
+
+    /** Does the same for one operator, whose watermark has advanced. */
+    public boolean runByWatermark(String operator, long watermarkMs) {
+        return run(byStreamTime, operator, watermarkMs);
     }
 
     /** Runs the punctuations that are due at a wall-clock time. Returns true if there were any. */
     public boolean runByWallClock(long nowMs) {
-        return run(byWallClock, nowMs);
+        return run(byWallClock, null, nowMs);
     }
 
-    /** Returns true if a punctuation was called. */
-    private boolean run(List<Scheduled> all, long nowMs) {
+    /** Returns true if a punctuation was called. A null operator selects all. */
+    private boolean run(List<Scheduled> all, @Nullable String operator, long nowMs) {
         boolean hasRun = false;
         // A punctuation that a punctuator schedules waits for the next call.
         for (int i = 0, count = all.size(); i < count; i++) {
             Scheduled each = all.get(i);
-            if (!each.isCancelled && each.nextMs <= nowMs) {
+            if (!each.isCancelled && each.nextMs <= nowMs && (operator == null || operator.equals(each.operator))) {
                 run(each, nowMs);
                 hasRun = true;
             }

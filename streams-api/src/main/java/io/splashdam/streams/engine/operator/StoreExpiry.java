@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.Expiry;
 import io.splashdam.state.RawStore;
+import io.splashdam.streams.engine.time.HeldTimes;
 import java.util.function.IntConsumer;
 
 /**
@@ -20,6 +21,7 @@ public final class StoreExpiry {
     private final TaskProgress taskProgress;
     private final Punctuations punctuations;
     private int[] slots = {};
+    private long deletedUpToMs = TaskProgress.NONE;
     private Punctuations.Scheduled commitSoon;
 
     /** Starts to expire the entries of a store, including those that an earlier run has left. */
@@ -59,6 +61,11 @@ public final class StoreExpiry {
         return expiry.timeMs();
     }
 
+    /** Returns a time before the deletions that wait for a commit, or {@link HeldTimes#NOTHING}. */
+    public long oldestExpiredMs() {
+        return expiry.hasExpired() ? deletedUpToMs : HeldTimes.NOTHING;
+    }
+
     /**
      * Passes on the slots of the expired entries that the current commit deletes. {@code delete} has to delete them.
      */
@@ -68,6 +75,8 @@ public final class StoreExpiry {
         if (expiry.hasExpired()) {
             commitSoon.cancel();
             commitSoon = commitSoon();
+        } else {
+            deletedUpToMs = expiry.timeMs();
         }
         for (int i = 0; i < count; i++) {
             // A slot may be returned twice.

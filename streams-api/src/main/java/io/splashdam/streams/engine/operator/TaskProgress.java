@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.streams.engine.time.CombinedWatermark;
+import io.splashdam.streams.engine.time.HeldTimes;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -21,6 +23,8 @@ public final class TaskProgress {
     private final UnaryOperator<String> storedNames;
     private final Map<String, Long> emittedMs = new TreeMap<>();
     private final OperatorTimes operatorTimes = new OperatorTimes();
+    private final Map<String, LongSupplier> oldestHeldMs = new HashMap<>();
+    private final Map<String, Long> nodeWatermarksMs = new HashMap<>();
     private boolean hasCommitMetadata;
     private long streamTimeMs = NONE;
     private long wallClockMs;
@@ -56,11 +60,16 @@ public final class TaskProgress {
     }
 
     /**
-     * Returns the highest timestamp of the task's records so far, or the task's watermark, in milliseconds. Returns
+     * Returns the highest timestamp of the task's records so far, or its earliest watermark, in milliseconds. Returns
      * {@link #NONE} before the first record.
      */
     public long streamTimeMs() {
         return streamTimeMs;
+    }
+
+    /** Returns the stream time that a node sees, which is its own watermark if the task uses watermarks. */
+    public long streamTimeMs(String node) {
+        return watermarks == null ? streamTimeMs : nodeWatermarksMs.getOrDefault(node, NONE);
     }
 
     /**
@@ -73,7 +82,27 @@ public final class TaskProgress {
         }
     }
 
-    /** Advances stream time to the task's watermark. */
+    /**
+     * Declares that a node may forward records later with their old timestamps, so that watermarks wait for them.
+     *
+     * @param oldestMs returns a time that is not after any of them, including those of an earlier run, or {@link
+     *     HeldTimes#NOTHING}. It is called often, between records
+     */
+    public void declareHeld(String node, LongSupplier oldestMs) {
+        oldestHeldMs.put(node, oldestMs);
+    }
+
+    /** See {@link #declareHeld}. */
+    public long oldestHeldMs(String node) {
+        return oldestHeldMs.getOrDefault(node, () -> HeldTimes.NOTHING).getAsLong();
+    }
+
+    /** Sets the watermark of a node. */
+    public void onWatermark(String node, long watermarkMs) {
+        nodeWatermarksMs.put(node, watermarkMs);
+    }
+
+    /** Advances stream time to the earliest watermark of the task's nodes. */
     public void onWatermark(long watermarkMs) {
         streamTimeMs = Math.max(streamTimeMs, watermarkMs);
     }

@@ -263,7 +263,7 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
 
     @Override
     public long currentStreamTimeMs() {
-        return taskProgress.streamTimeMs();
+        return taskProgress.streamTimeMs(context.name());
     }
 
     @Override

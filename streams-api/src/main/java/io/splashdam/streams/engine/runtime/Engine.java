@@ -306,6 +306,12 @@ public final class Engine implements AutoCloseable {
         return tasks.stream().anyMatch(wiring::has);
     }
 
+    /** Commits, and returns true if a node still holds records in any task. */
+    public boolean holdsRecords(String node) {
+        commitIfNeeded();
+        return wiring.tasks().stream().anyMatch(task -> task.holdsRecords(node));
+    }
+
     /** Called when all tasks of the group have ended their input. Further records remove the marks. */
     public void onInputEnded() {
         wiring.queues().values().forEach(InputQueue::onInputEnded);

@@ -138,7 +138,7 @@ final class TaskRunner {
     /** Sends the rows and watermarks that have been collected for repartition topics. */
     void sendBlocks() {
         wiring.outputs().flush();
-        hasUncommitted |= wiring.topicWatermarks().send();
+        hasUncommitted |= wiring.topicWatermarks().send(nowMs);
         sentMs = nowMs;
     }
 

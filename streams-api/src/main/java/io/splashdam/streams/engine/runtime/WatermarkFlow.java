@@ -1,19 +1,18 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.task.NodeWatermarks.Outgoing;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
-import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Propagates watermarks through the tasks of an engine, upstream tasks first. The operators of a task receive a
@@ -27,11 +26,41 @@ import java.util.function.BiPredicate;
  * <p>Owned by the engine's thread.
  */
 final class WatermarkFlow {
-    private final Set<Task> upstreamFirst = new LinkedHashSet<>();
-    private final Map<TaskId, List<Task>> downstream = new HashMap<>();
-    private final Set<Task> unsent = new HashSet<>();
+    private final Map<Task, List<Route>> upstreamFirst = new LinkedHashMap<>();
     private final Runnable drainLocalPartitions;
     private final BiPredicate<Task, String> isReadToEnd;
+
+    /** Leads from a task to the readers of a repartition topic in memory. */
+    private static final class Route {
+        final Task writer;
+        final String topic;
+        final String name;
+        final List<Task> readers = new ArrayList<>();
+
+        @Nullable
+        Outgoing sent;
+
+        Route(Task writer, String topic) {
+            this.writer = writer;
+            this.topic = topic;
+            this.name = writer.id() + " " + topic;
+        }
+
+        void add(Task reader) {
+            readers.add(reader);
+            if (!reader.watermarks().has(name)) {
+                reader.watermarks().addTask(name);
+            }
+        }
+
+        void send() {
+            Outgoing now = writer.outgoingWatermark(topic);
+            if (!now.equals(sent)) {
+                sent = now;
+                readers.forEach(reader -> reader.watermarks().onTaskWatermark(name, now.timeMs(), now.isIdle()));
+            }
+        }
+    }
 
     /**
      * @param upstreamFirst all tasks; a task sends no watermarks to earlier tasks in this list, to which only the
@@ -50,20 +79,28 @@ final class WatermarkFlow {
         topology.subTopologies().forEach(part -> parts.put(part.id(), part));
         for (Task task : upstreamFirst) {
             if (task.usesWatermarks()) {
-                for (Task before : exchange == Exchange.LOCAL ? this.upstreamFirst : Set.<Task>of()) {
-                    if (before.id().subtopology() != task.id().subtopology()
-                            && WatermarkedSubTopologies.feeds(topology, part(parts, before), part(parts, task))) {
-                        if (!task.watermarks().has(before.id().toString())) {
-                            task.watermarks().addTask(before.id().toString());
-                        }
-                        downstream
-                                .computeIfAbsent(before.id(), any -> new ArrayList<>())
-                                .add(task);
-                    }
+                SubTopology part = part(parts, task);
+                List<Route> routes = new ArrayList<>();
+                if (exchange == Exchange.LOCAL) {
+                    addReader(task, part);
+                    part.sinks().stream()
+                            .map(SinkNode::topic)
+                            .filter(topology::isRepartition)
+                            .forEach(topic -> routes.add(new Route(task, topic)));
                 }
-                this.upstreamFirst.add(task);
+                this.upstreamFirst.put(task, routes);
             }
         }
+    }
+
+    private void addReader(Task task, SubTopology part) {
+        List<String> read = part.sources().stream()
+                .flatMap(source -> source.topics().stream())
+                .toList();
+        upstreamFirst.values().stream()
+                .flatMap(List::stream)
+                .filter(route -> route.writer.id().subtopology() != part.id() && read.contains(route.topic))
+                .forEach(route -> route.add(task));
     }
 
     private static SubTopology part(Map<Integer, SubTopology> parts, Task task) {
@@ -81,34 +118,26 @@ final class WatermarkFlow {
      * @throws io.splashdam.streams.engine.operator.OperatorFailure if the user's code throws an exception
      */
     boolean advance(long nowMs) {
-        return advance(upstreamFirst, nowMs);
+        return advance(upstreamFirst.keySet(), nowMs);
     }
 
     /** Does the same for some tasks, which are given upstream first. */
     boolean advance(Collection<Task> tasks, long nowMs) {
         boolean hasForwarded = false;
         for (Task task : tasks) {
-            if (!upstreamFirst.contains(task) || !task.isIdle()) {
-                // The watermark must not overtake records that are held during an asynchronous call.
+            List<Route> routes = upstreamFirst.get(task);
+            if (routes == null) {
                 continue;
             }
-            if (task.watermarks().combine(nowMs, topic -> isReadToEnd.test(task, topic))) {
-                unsent.add(task);
+            // The watermark must not overtake records that are held during an asynchronous call.
+            if (task.isIdle()) {
+                task.watermarks().combine(nowMs, topic -> isReadToEnd.test(task, topic));
+                if (task.advanceWatermark()) {
+                    hasForwarded = true;
+                    drainLocalPartitions.run();
+                }
             }
-            if (task.advanceWatermark()) {
-                hasForwarded = true;
-                drainLocalPartitions.run();
-            }
-            if (!task.hasPassedWatermark() || !unsent.remove(task)) {
-                continue;
-            }
-            for (Task next : downstream.getOrDefault(task.id(), List.of())) {
-                next.watermarks()
-                        .onTaskWatermark(
-                                task.id().toString(),
-                                task.watermarks().watermarkMs(),
-                                task.watermarks().isIdle());
-            }
+            routes.forEach(Route::send);
         }
         return hasForwarded;
     }

@@ -17,6 +17,7 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.WatermarkSource;
 import io.splashdam.streams.engine.serde.HeadersCodec;
 import io.splashdam.streams.engine.time.CombinedWatermark;
+import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;
@@ -55,7 +56,7 @@ public final class Task implements AutoCloseable {
     private final TaskPosition position;
     private final TaskMeter meter;
     private final Runnable onClosed;
-    private long forwardedWatermarkMs = TaskProgress.NONE;
+    private final NodeWatermarks nodeWatermarks;
     private long lastPunctuationMs = TaskProgress.NONE;
 
     Task(
@@ -67,10 +68,12 @@ public final class Task implements AutoCloseable {
             @Nullable StateStores stores,
             Map<String, Outputs.TopicOutput> changelogs,
             TaskProgress taskProgress,
+            NodeWatermarks nodeWatermarks,
             Punctuations punctuations,
             TaskMeter meter,
             Runnable onClosed) {
         this.meter = meter;
+        this.nodeWatermarks = nodeWatermarks;
         this.onClosed = onClosed;
         this.id = id;
         this.position = new TaskPosition(id.partition());
@@ -200,25 +203,21 @@ public final class Task implements AutoCloseable {
      * @throws OperatorFailure if the user's code throws an exception
      */
     public boolean advanceWatermark() {
-        long watermarkMs = taskProgress.watermarks().watermarkMs();
-        if (watermarkMs <= forwardedWatermarkMs) {
-            return false;
-        }
-        boolean hasForwarded = false;
-        for (Map.Entry<String, Operator> each : operators.entrySet()) {
-            if (each.getValue() instanceof DeferringOperator holding && !holding.isIdle()) {
-                return true;
-            }
-            hasForwarded |= call(each.getKey(), operator -> operator.onWatermark(watermarkMs));
-        }
-        forwardedWatermarkMs = watermarkMs;
-        taskProgress.onWatermark(watermarkMs);
-        return hasForwarded | punctuations.runByStreamTime(watermarkMs);
+        return nodeWatermarks.advance((node, watermarkMs) -> {
+            taskProgress.onWatermark(node, watermarkMs);
+            boolean hasForwarded = call(node, operator -> operator.onWatermark(watermarkMs));
+            return punctuations.runByWatermark(node, watermarkMs) || hasForwarded;
+        });
     }
 
-    /** Returns true if all records that precede the watermark have left the task. */
-    public boolean hasPassedWatermark() {
-        return forwardedWatermarkMs >= watermarks().watermarkMs() && isIdle();
+    /** Returns the watermark that has reached the sink of a repartition topic. */
+    public NodeWatermarks.Outgoing outgoingWatermark(String topic) {
+        return nodeWatermarks.outgoing(topic, watermarks().isIdle() && isIdle());
+    }
+
+    /** Returns true if the task has this node, and it holds records. */
+    public boolean holdsRecords(String node) {
+        return taskProgress.oldestHeldMs(node) != HeldTimes.NOTHING;
     }
 
     /**

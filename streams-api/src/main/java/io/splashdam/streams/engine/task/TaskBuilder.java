@@ -184,6 +184,7 @@ public final class TaskBuilder {
                 stores,
                 changelogs,
                 taskProgress,
+                new NodeWatermarks(topology, part, operators, taskProgress),
                 punctuations,
                 meter,
                 onClosed);

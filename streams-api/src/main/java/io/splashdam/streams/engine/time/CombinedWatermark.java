@@ -110,20 +110,15 @@ public final class CombinedWatermark {
     }
 
     /**
-     * Computes the watermark at a wall-clock time. Returns true if the watermark or the idleness has changed, so that
-     * the tasks after this one must be informed.
+     * Computes the watermark at a wall-clock time.
      *
      * @param isReadToEnd returns true for a partition that has been read up to its end. An input with unread records is
      *     slow, not idle.
      */
-    public boolean combine(long nowMs, Predicate<String> isReadToEnd) {
+    public void combine(long nowMs, Predicate<String> isReadToEnd) {
         findIdle(nowMs, isReadToEnd);
-        long nextMs = nextMs(nowMs);
-        boolean isIdleNow = idleCount() == inputs.size();
-        boolean isChanged = nextMs != combinedMs || isIdle != isIdleNow;
-        combinedMs = nextMs;
-        isIdle = isIdleNow;
-        return isChanged;
+        combinedMs = nextMs(nowMs);
+        isIdle = idleCount() == inputs.size();
     }
 
     /** Marks the partitions that have become idle; see {@link #combine}. */

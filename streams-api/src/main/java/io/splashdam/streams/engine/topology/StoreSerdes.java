@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param windowSizeMs size of the windows of a window store in milliseconds; 0 for other stores
  * @param windows describes how the DSL assigns records to windows; empty for other stores. It is compared between runs
  * @param graceMs the grace period of these windows in milliseconds
- * @param isBuffer true if the store only holds records until they are forwarded
+ * @param release when the records or results in the store are forwarded
  */
 public record StoreSerdes(
         @Nullable Serde<?> key,
@@ -19,7 +19,14 @@ public record StoreSerdes(
         long windowSizeMs,
         String windows,
         long graceMs,
-        boolean isBuffer) {
+        Release release) {
+    /** Says what the entries of a store wait for before they are forwarded. */
+    public enum Release {
+        AT_ONCE,
+        BY_EVENT_TIME,
+        BY_WALL_CLOCK
+    }
+
     /** Creates the serdes of a store without windows. */
     public StoreSerdes(@Nullable Serde<?> key, @Nullable Serde<?> value) {
         this(key, value, 0);
@@ -27,16 +34,25 @@ public record StoreSerdes(
 
     /** Creates the serdes of a store whose windows have this size in milliseconds. */
     public StoreSerdes(@Nullable Serde<?> key, @Nullable Serde<?> value, long windowSizeMs) {
-        this(key, value, windowSizeMs, "", 0, false);
+        this(key, value, windowSizeMs, "", 0, Release.AT_ONCE);
     }
 
     /** Returns the serdes of a store that holds records until they are forwarded. */
     public static StoreSerdes ofBuffer(@Nullable Serde<?> key, @Nullable Serde<?> value) {
-        return new StoreSerdes(key, value, 0, "", 0, true);
+        return new StoreSerdes(key, value, 0, "", 0, Release.BY_EVENT_TIME);
     }
 
     /** Returns a copy with the description of the windows, and their grace period in milliseconds. */
     public StoreSerdes withWindows(String description, long gracePeriodMs) {
-        return new StoreSerdes(key, value, windowSizeMs, description, gracePeriodMs, isBuffer);
+        return new StoreSerdes(key, value, windowSizeMs, description, gracePeriodMs, release);
+    }
+
+    public StoreSerdes withRelease(Release when) {
+        return new StoreSerdes(key, value, windowSizeMs, windows, graceMs, when);
+    }
+
+    /** Returns true if the store only holds records until they are forwarded. */
+    public boolean isBuffer() {
+        return release != Release.AT_ONCE && windows.isEmpty();
     }
 }

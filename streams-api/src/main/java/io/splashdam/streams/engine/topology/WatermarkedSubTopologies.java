@@ -34,7 +34,7 @@ public final class WatermarkedSubTopologies {
     }
 
     /** Returns true if a repartition topic leads from one sub-topology to the other. */
-    public static boolean feeds(ProcessorTopology topology, SubTopology from, SubTopology into) {
+    private static boolean feeds(ProcessorTopology topology, SubTopology from, SubTopology into) {
         return from.sinks().stream()
                 .map(SinkNode::topic)
                 .filter(topology::isRepartition)

@@ -41,7 +41,7 @@ class CombinedWatermarkTest {
         inputs.onRecordsRead("a", 100, 8);
         inputs.combine(9, TO_END);
         assertThat(inputs.watermarkMs()).isEqualTo(CombinedWatermark.NONE);
-        assertThat(inputs.combine(10, TO_END)).isTrue();
+        inputs.combine(10, TO_END);
         assertThat(inputs.watermarkMs()).isEqualTo(95);
         inputs.onRecordsRead("b", 40, 11);
         inputs.onRecordsRead("a", 200, 11);

@@ -19,6 +19,7 @@ import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.kstream.Windowed;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -45,9 +46,6 @@ final class WatermarkTopology {
     private final StreamsBuilder builder = new StreamsBuilder();
     private final Random random;
     private final List<String> unread = new ArrayList<>(BURSTY);
-
-    /** How far the results so far can be behind the watermark, and so the grace period that the next step needs. */
-    private Duration delay = Duration.ZERO;
 
     private WatermarkTopology(long seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
@@ -89,7 +87,10 @@ final class WatermarkTopology {
     private KStream<String, Long> step(KStream<String, Long> stream) {
         return switch (random.nextInt(6)) {
             case 0 -> stream.merge(source());
-            case 1 -> stream.filter((key, value) -> value % 3 > 0).repartition();
+            case 1 ->
+                stream.filter((key, value) -> value % 3 > 0)
+                        .delayUntil((key, value) -> Instant.now().plusMillis(value % 200))
+                        .repartition();
             case 2 -> stream.mapAsync((key, value, call) -> CompletableFuture.supplyAsync(() -> value + 1));
             case 3, 4 -> join(stream);
             default -> windows(stream);
@@ -98,8 +99,7 @@ final class WatermarkTopology {
 
     private KStream<String, Long> join(KStream<String, Long> stream) {
         Duration difference = millis(50, 300);
-        JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(difference, delay);
-        delay = delay.plus(difference.multipliedBy(2));
+        JoinWindows windows = JoinWindows.ofTimeDifferenceWithNoGrace(difference);
         KStream<String, Long> left = withKeys(stream, 10);
         KStream<String, Long> right = random.nextBoolean() ? source() : withKeys(source(), 10);
         ValueJoiner<Long, Long, Long> joiner =
@@ -115,7 +115,7 @@ final class WatermarkTopology {
         KGroupedStream<String, Long> grouped =
                 withKeys(stream, 1 + random.nextInt(12)).groupByKey();
         Duration size = millis(100, 2_000);
-        TimeWindows tumbling = TimeWindows.ofSizeAndGrace(size, delay);
+        TimeWindows tumbling = TimeWindows.ofSizeWithNoGrace(size);
         EmitStrategy once = EmitStrategy.onWindowClose();
         KTable<Windowed<String>, Long> results = switch (random.nextInt(5)) {
             case 0 -> grouped.windowedBy(tumbling).emitStrategy(once).count();
@@ -128,15 +128,14 @@ final class WatermarkTopology {
                         .reduce(Long::sum)
                         .suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()));
             case 3 ->
-                grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(size.dividedBy(10), delay))
+                grouped.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(size.dividedBy(10)))
                         .emitStrategy(once)
                         .reduce(Long::sum);
             default ->
-                grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(size.dividedBy(10), delay))
+                grouped.windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(size.dividedBy(10)))
                         .emitStrategy(once)
                         .reduce(Long::sum);
         };
-        delay = delay.plus(size);
         return results.toStream((windowed, value) -> windowed.toString());
     }
 

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.BufferedChange;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.time.HeldTimes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delays the records of a stream before they are joined with a versioned table, so that late changes of the table are
- * taken into account (KIP-923). A record is joined when stream time has passed its timestamp by {@code graceMs}.
+ * taken into account (KIP-923). A record is joined when stream time or the watermark has passed its timestamp by {@code graceMs}.
  * Records are joined in the order of their timestamps and keys. A record that arrives after this delay is joined at
  * once.
  *
@@ -46,6 +47,9 @@ public final class GraceBuffer implements Operator {
     private final ByteSink value = new ByteSink(256);
     private boolean isRestored;
     private long streamTimeMs = TaskProgress.NONE;
+    /** The timestamp of the latest delayed record, if there is one. */
+    private long latestMs = TaskProgress.NONE;
+
     private int number;
     /** No delayed record has a timestamp before this one. */
     private long firstHeldMs;
@@ -59,6 +63,7 @@ public final class GraceBuffer implements Operator {
         this.keySerde = context.keyCodec(held.store(), held.keySerde());
         this.valueSerde = context.valueCodec(held.store(), held.valueSerde());
         this.graceMs = held.graceMs();
+        context.progress().declareHeld(name, this::oldestHeldMs);
     }
 
     /**
@@ -91,6 +96,19 @@ public final class GraceBuffer implements Operator {
         }
     }
 
+    /** Records advance the time too, because the history of the table does not wait for the watermark. */
+    @Override
+    public boolean onWatermark(long watermarkMs) {
+        restore();
+        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
+        return latestMs != TaskProgress.NONE && release();
+    }
+
+    private long oldestHeldMs() {
+        restore();
+        return latestMs == TaskProgress.NONE ? HeldTimes.NOTHING : firstHeldMs;
+    }
+
     @Override
     public boolean endInput() {
         restore();
@@ -105,6 +123,7 @@ public final class GraceBuffer implements Operator {
         long timeMs = in.timestampMs();
         streamTimeMs = Math.max(streamTimeMs, timeMs);
         firstHeldMs = Math.min(firstHeldMs, timeMs);
+        latestMs = Math.max(latestMs, timeMs);
         number = (number + 1) & Integer.MAX_VALUE;
         key.clear();
         key.writeByte(0);
@@ -134,6 +153,7 @@ public final class GraceBuffer implements Operator {
         released.forEach(store::delete);
         // More records with exactly this timestamp may arrive.
         firstHeldMs = dueMs;
+        latestMs = latestMs > dueMs ? latestMs : TaskProgress.NONE;
         return !released.isEmpty();
     }
 
@@ -168,6 +188,7 @@ public final class GraceBuffer implements Operator {
         try (StateCursor cursor = store.all()) {
             while (cursor.next()) {
                 streamTimeMs = BufferedChange.read(cursor.value(), store.name()).timestampMs();
+                latestMs = streamTimeMs;
                 byte[] held = cursor.key();
                 number = Math.max(number, ByteBuffer.wrap(held).getInt(held.length - NUMBER_BYTES));
             }

@@ -11,32 +11,17 @@ import java.util.function.BooleanSupplier;
  */
 final class JoinTime {
     private long streamTimeMs = TaskProgress.NONE;
-    private long leftMs = TaskProgress.NONE;
-    private long rightMs = TaskProgress.NONE;
     private long earliestWaitingMs = Long.MAX_VALUE;
     private boolean isResumed;
+
+    /** False if the record at {@link #earliestWaitingMs} is unknown, or may have found a match. */
+    private boolean isEarliestWaiting;
 
     /** No record before this timestamp waits. Scans begin here, so that they do not pass the deleted records again. */
     private long scanFromMs;
 
     void advance(long timestampMs) {
         streamTimeMs = Math.max(streamTimeMs, timestampMs);
-    }
-
-    /**
-     * Sets the watermark of one side. Stream time advances to the lower watermark of both sides.
-     *
-     * @return true if stream time has advanced
-     */
-    boolean onWatermark(boolean isLeft, long watermarkMs) {
-        if (isLeft) {
-            leftMs = watermarkMs;
-        } else {
-            rightMs = watermarkMs;
-        }
-        long beforeMs = streamTimeMs;
-        advance(Math.min(leftMs, rightMs));
-        return streamTimeMs > beforeMs;
     }
 
     /** Calls {@code release} as if no match could arrive any more, and returns its result. Later records wait again. */
@@ -65,6 +50,22 @@ final class JoinTime {
         boolean isFirst = !isResumed;
         isResumed = true;
         return isFirst;
+    }
+
+    /** Returns a time that is not after any waiting record, or {@code Long.MAX_VALUE} if there is none. */
+    long oldestWaitingMs(WaitingRecords records) {
+        if (!isEarliestWaiting) {
+            isEarliestWaiting = true;
+            try (WaitingRecords.Cursor cursor = records.cursor(scanFromMs)) {
+                earliestWaitingMs = cursor.next() ? cursor.waiting().timestampMs() : Long.MAX_VALUE;
+            }
+            scanFromMs = earliestWaitingMs;
+        }
+        return earliestWaitingMs;
+    }
+
+    void onMatched(long timestampMs) {
+        isEarliestWaiting &= timestampMs != earliestWaitingMs;
     }
 
     void earliestWaiting(long timestampMs) {

@@ -66,7 +66,7 @@ public final class SelfJoin implements Operator {
     private void join(Row in) {
         long timestampMs = in.timestampMs();
         Object value = in.value().get();
-        streamTimeMs = Math.max(streamTimeMs, timestampMs);
+        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
         // As in Kafka Streams, the joiner is called for the record itself first.
         Row withItself = joined(in, value, value, timestampMs);
         key.clear();
@@ -119,6 +119,7 @@ public final class SelfJoin implements Operator {
     @Override
     public boolean onWatermark(long watermarkMs) {
         store.advance(watermarkMs);
+        streamTimeMs = watermarkMs;
         return false;
     }
 

@@ -17,6 +17,7 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.kstream.JoinWindows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +102,7 @@ public final class StreamStreamJoin implements Operator {
         others.keepIndex(windows.size());
         if (plan.waiting() != null && plan.isLeft()) {
             taskProgress.keepTime(plan.waiting(), time::streamTimeMs, time::advance);
+            taskProgress.declareHeld(name, () -> time.oldestWaitingMs(Objects.requireNonNull(waiting)));
         }
         this.beforeMs = plan.isLeft() ? windows.beforeMs() : windows.afterMs();
         this.afterMs = plan.isLeft() ? windows.afterMs() : windows.beforeMs();
@@ -130,8 +132,9 @@ public final class StreamStreamJoin implements Operator {
         // Records of this side before the watermark are not expected any more, so older records of the other side are
         // no longer needed.
         others.advance(watermarkMs);
-        boolean isFurther = time.onWatermark(plan.isLeft(), watermarkMs);
-        return waiting != null && isFurther && releaseWaiting(waiting, null);
+        // Both sides get the same watermark, the left one first.
+        time.advance(watermarkMs);
+        return waiting != null && plan.isLeft() && releaseWaiting(waiting, null);
     }
 
     /**
@@ -181,6 +184,7 @@ public final class StreamStreamJoin implements Operator {
             if (entries.isPresent(slot)) {
                 hasMatched = true;
                 if (waiting != null) {
+                    time.onMatched(found.timeMs(i));
                     waiting.removeMatched(found.timeMs(i), !plan.isLeft(), otherKey.toArray(otherKeySerde, key));
                 }
                 Object other =

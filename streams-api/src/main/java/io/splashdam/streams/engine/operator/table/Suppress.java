@@ -61,6 +61,7 @@ public final class Suppress implements Operator {
         this.taskProgress = context.progress();
         this.buffer = SuppressionBuffer.of(context, store);
         taskProgress.keepTime(store.name(), () -> streamTimeMs, this::resume);
+        taskProgress.declareHeld(name, buffer::oldestMs);
     }
 
     private void resume(long timeMs) {

@@ -6,6 +6,7 @@ import io.splashdam.state.StateCursor;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.time.HeldTimes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,6 +29,9 @@ final class SuppressionBuffer {
     private final ByteSink sink = new ByteSink(256);
     private long bytes;
     private boolean isRestored;
+
+    /** Null until the oldest timestamp is needed. */
+    private @Nullable HeldTimes times;
 
     /** The position of a change in the buffer. */
     // The array is compared by compareTo only.
@@ -99,6 +103,25 @@ final class SuppressionBuffer {
         byTime.put(new BufferKey(change.bufferTimeMs(), key), change);
         BufferedChange replaced = byKey.put(ByteBuffer.wrap(key), change);
         bytes += change.bytes() + (replaced == null ? key.length : -replaced.bytes());
+        if (times != null) {
+            times.add(change.timestampMs());
+            if (replaced != null) {
+                times.remove(replaced.timestampMs());
+            }
+        }
+    }
+
+    /** Returns the oldest timestamp of the changes, or {@link HeldTimes#NOTHING}. */
+    long oldestMs() {
+        if (times == null) {
+            restore();
+            // The limits of the buffer apply.
+            times = new HeldTimes(Integer.MAX_VALUE);
+            for (BufferedChange change : byKey.values()) {
+                times.add(change.timestampMs());
+            }
+        }
+        return times.oldestMs();
     }
 
     /** Returns the change that has waited longest. The buffer must not be empty. */
@@ -112,6 +135,9 @@ final class SuppressionBuffer {
         byKey.remove(ByteBuffer.wrap(key));
         bytes -= key.length + first.getValue().bytes();
         store.delete(key);
+        if (times != null) {
+            times.remove(first.getValue().timestampMs());
+        }
     }
 
     /** Returns the latest buffer time. The buffer must not be empty. */

@@ -89,7 +89,9 @@ public final class TableState {
             return null;
         }
         expiry.setDeletedByTable();
-        return new StoreExpiry(context, store, expiry);
+        StoreExpiry rows = new StoreExpiry(context, store, expiry);
+        context.progress().declareHeld(context.name(), rows::oldestExpiredMs);
+        return rows;
     }
 
     public static long readLong(byte[] bytes, int at) {

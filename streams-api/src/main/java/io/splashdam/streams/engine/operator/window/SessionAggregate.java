@@ -82,6 +82,7 @@ public final class SessionAggregate implements Operator {
         }
         taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::advance);
         this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
+        table.declareHeld(context.name(), store::latestEndMs, () -> streamTimeMs - graceMs - gapMs);
     }
 
     /** Returns a factory for an operator that keeps its sessions in {@code store}. */

@@ -81,6 +81,7 @@ public final class SlidingAggregate implements Operator {
         }
         taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::advance);
         this.closed = table.isOnClose() ? new ClosedSlidingWindowEmitter(store, table, differenceMs) : null;
+        table.declareHeld(context.name(), store::latestStartMs, () -> streamTimeMs - graceMs - differenceMs);
     }
 
     /** Returns a factory for an operator that keeps its windows in {@code store}. */

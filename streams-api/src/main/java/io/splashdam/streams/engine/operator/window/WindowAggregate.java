@@ -66,6 +66,7 @@ public final class WindowAggregate implements Operator {
                 windows, windowed, table, taskProgress, LateRecords.of(context, changes.isLateForwarded()));
         this.closed = table.isOnClose() ? new ClosedWindowEmitter(windowed, table, (TimeWindows) windows) : null;
         this.folding = folding;
+        table.declareHeld(context.name(), windowed::latestStartMs, slots::firstOpenMs);
     }
 
     /**

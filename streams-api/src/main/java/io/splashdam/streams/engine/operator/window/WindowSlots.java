@@ -123,6 +123,11 @@ final class WindowSlots {
         return streamTimeMs - graceMs;
     }
 
+    /** Returns the start of the earliest time window that is open. */
+    long firstOpenMs() {
+        return firstStartMs(closedUpToMs());
+    }
+
     /** Loads the windows of announced records with one lookup; see {@link Operator#readAhead}. */
     void readAhead(NextKeys next) {
         if (own != null || startMs >= 0 || !table.canReadAhead(next)) {

@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.time.Emit;
+import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windowed;
 import java.util.List;
@@ -53,6 +54,11 @@ final class WindowedTable {
     private final ByteSink value = new ByteSink(256);
     private final CachedChanges cached;
     private final Row flushed = Row.reusable();
+
+    /** The time in the key of the latest window, if a watermark waits for its result. */
+    private long latestMs = TaskProgress.NONE;
+
+    private boolean isLatestRestored;
 
     /**
      * Creates the table for the store that {@code spec} names.
@@ -100,6 +106,24 @@ final class WindowedTable {
         }
     }
 
+    /**
+     * Lets watermarks wait for the results of open windows. Both times are starts of windows, or ends of sessions. No
+     * result has a timestamp before that of its window.
+     *
+     * @param storedMs finds the latest window in the store
+     * @param firstOpenMs returns the earliest window that can be open
+     */
+    void declareHeld(String node, LongSupplier storedMs, LongSupplier firstOpenMs) {
+        if (isOnClose) {
+            progress.declareHeld(node, () -> {
+                latestMs = isLatestRestored ? latestMs : storedMs.getAsLong();
+                isLatestRestored = true;
+                long openMs = Math.max(0, firstOpenMs.getAsLong());
+                return latestMs >= openMs ? openMs : HeldTimes.NOTHING;
+            });
+        }
+    }
+
     RawStore store() {
         return store;
     }
@@ -135,6 +159,9 @@ final class WindowedTable {
         }
         SerdeMismatch.write(valueSerde, next, value);
         store.put(slot, value.array(), 0, value.size());
+        if (isLatestRestored) {
+            latestMs = Math.max(latestMs, windowMs(slot));
+        }
     }
 
     /**
@@ -247,10 +274,13 @@ final class WindowedTable {
         if (store.isPresent(slot) && store.spec().layout().hasTimestamp()) {
             return TableState.readLong(store.arena(), store.valueAt(slot));
         }
-        long windowMs = store.spec()
+        return store.isPresent(slot) ? windowMs(slot) : cached.deletedAtMs(slot, windowMs(slot));
+    }
+
+    private long windowMs(int slot) {
+        return store.spec()
                 .shape()
                 .timeMs(store.arena(), store.keyAt(slot) + keyFrontBytes, store.keyLength(slot) - keyFrontBytes);
-        return store.isPresent(slot) ? windowMs : cached.deletedAtMs(slot, windowMs);
     }
 
     EmittedTime emittedTime(LongSupplier readStored, LongConsumer writeStored) {
