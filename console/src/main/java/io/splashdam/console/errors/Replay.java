@@ -2,8 +2,10 @@ package io.splashdam.console.errors;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.record.RowBlock;
 import io.splashdam.console.messages.Content;
 import io.splashdam.console.messages.NewRecord;
+import io.splashdam.console.read.BlockRows;
 import io.splashdam.console.read.Outcome;
 import io.splashdam.console.read.Readers;
 import io.splashdam.console.read.TopicReader;
@@ -37,7 +39,9 @@ final class Replay {
     private long bytes;
     private @Nullable Position next;
 
-    private record Original(NewRecord record, Outcome outcome) {}
+    /** @param rows null unless the record is a block */
+    private record Original(
+            NewRecord record, Outcome outcome, @Nullable List<RowBlock.Row> rows) {}
 
     Replay(Broker broker, Readers readers, TopicImage topic, TopicImage target, Selection selection) {
         this.broker = broker;
@@ -84,10 +88,7 @@ final class Replay {
         if (dead == null) {
             return refuse("The dead letter has been deleted.");
         }
-        Original found = originals.find(
-                letter.originalPartition(),
-                letter.originalOffset(),
-                (record, outcome) -> new Original(NewRecord.copyOf(record), outcome));
+        Original found = original(letter, dead);
         if (found != null && found.outcome().isUncommitted()) {
             return refuse("The transaction of the original message was aborted or is still open.");
         }
@@ -109,6 +110,39 @@ final class Replay {
                 original == null ? Failure.withoutOwn(dead.headers()) : original.headers());
         String obstacle = record.obstacle(broker.client(), target, letter.originalPartition());
         return obstacle == null ? record : refuse(obstacle);
+    }
+
+    /** The offset of a row is derived from that of its block. The exchange may have changed, so both meanings are tried. */
+    private @Nullable Original original(Letter letter, NewRecord dead) {
+        long offset = letter.originalOffset();
+        Original found = find(letter, offset);
+        if (!BlockRows.mayBeIn(target.name())
+                || offset < 0
+                || (found != null && hasSameContent(dead, found.record()))) {
+            return found;
+        }
+        Original block = find(letter, offset / RowBlock.MAX_ROWS);
+        int index = (int) (offset % RowBlock.MAX_ROWS);
+        if (block != null) {
+            List<RowBlock.Row> rows = block.rows();
+            if (rows != null && index < rows.size()) {
+                RowBlock.Row row = rows.get(index);
+                return new Original(
+                        new NewRecord(row.timestampMs(), row.key(), row.value(), row.headers()), block.outcome(), null);
+            }
+            // A replayed record counts as a block with one row.
+            if (index == 0 && hasSameContent(dead, block.record())) {
+                return block;
+            }
+        }
+        return found == null || found.rows() != null ? null : found;
+    }
+
+    private @Nullable Original find(Letter letter, long offset) {
+        return originals.find(
+                letter.originalPartition(),
+                offset,
+                (record, outcome) -> new Original(NewRecord.copyOf(record), outcome, BlockRows.of(record)));
     }
 
     private static boolean hasSameContent(NewRecord a, NewRecord b) {

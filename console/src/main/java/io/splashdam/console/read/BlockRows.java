@@ -7,12 +7,22 @@ import io.splashdam.broker.record.RecordView;
 import io.splashdam.broker.record.RowBlock;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the rows that {@code exchange=packed} has put into one record of a repartition topic. */
 public final class BlockRows {
+    private static final Pattern REPARTITION =
+            Pattern.compile("-repartition$|(?i)-subscription-(registration|response)(-\\d+)?-topic$");
+
     private BlockRows() {}
+
+    /** Returns true if a topic has the name of a repartition topic. Those of foreign-key joins end differently. */
+    public static boolean mayBeIn(String topic) {
+        return REPARTITION.matcher(topic).find();
+    }
 
     /** Returns the rows, or null if the record is not a block. */
     public static @Nullable List<RowBlock.Row> of(RecordView record) {
@@ -21,16 +31,18 @@ public final class BlockRows {
                 : null;
     }
 
-    /** Tests each row as a record with the offset of its block. */
-    public static boolean anyMatch(List<RowBlock.Row> rows, long offset, Predicate<RecordView> test) {
+    /** Returns the first row that matches as a record with the offset of its block. */
+    public static Optional<RowBlock.Row> firstMatch(List<RowBlock.Row> rows, long offset, Predicate<RecordView> test) {
         BatchBuilder builder = new BatchBuilder(LeaderLogs.MAX_BATCH_BYTES);
         RecordCursor cursor = new RecordCursor();
-        return rows.stream().anyMatch(row -> {
-            builder.begin(ByteBuffer.allocate(128));
-            builder.append(Math.max(0, row.timestampMs()), wrap(row.key()), wrap(row.value()), row.headers());
-            cursor.open(new BatchView().wrap(builder.build().putLong(0, offset), 0));
-            return cursor.next() && test.test(cursor.record());
-        });
+        return rows.stream()
+                .filter(row -> {
+                    builder.begin(ByteBuffer.allocate(128));
+                    builder.append(Math.max(0, row.timestampMs()), wrap(row.key()), wrap(row.value()), row.headers());
+                    cursor.open(new BatchView().wrap(builder.build().putLong(0, offset), 0));
+                    return cursor.next() && test.test(cursor.record());
+                })
+                .findFirst();
     }
 
     private static @Nullable ByteBuffer wrap(byte @Nullable [] bytes) {

@@ -1,6 +1,7 @@
 package io.splashdam.console.search;
 
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.console.read.BlockRows;
 import io.splashdam.console.read.Gap;
 import io.splashdam.console.read.TopicReader;
 import io.splashdam.console.read.UnavailableException;
@@ -46,7 +47,10 @@ public final class Search {
 
     /** The end of the time range excludes no offsets, because later records can have earlier timestamps. */
     private long start(int partition) {
-        long start = query.fromMs() > 0 ? reader.offsetForTime(partition, query.fromMs()) : reader.start(partition);
+        // The time index does not know the rows of blocks.
+        long start = query.fromMs() > 0 && !BlockRows.mayBeIn(topic.name())
+                ? reader.offsetForTime(partition, query.fromMs())
+                : reader.start(partition);
         return start < 0 ? Long.MAX_VALUE : start;
     }
 

@@ -9,6 +9,7 @@ import io.splashdam.console.read.TopicReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a query to consecutive offsets, and keeps the results so that they can be used from the newest to the oldest. */
@@ -65,27 +66,44 @@ final class Window implements TopicReader.Visitor {
     @Override
     public void onRecord(RecordView record, Outcome outcome) {
         bytes += record.sizeBytes();
-        boolean isInTime = record.timestampMs() >= query.fromMs() && record.timestampMs() <= query.toMs();
-        boolean isAccepted = isInTime && matches(record);
+        List<RowBlock.Row> rows = BlockRows.of(record);
+        if (rows == null || rows.isEmpty()) {
+            add(
+                    record,
+                    outcome,
+                    record.timestampMs(),
+                    isInTime(record.timestampMs()) && query.filter().matches(partition, record));
+            return;
+        }
+        // A block has the time at which it was sent, so one of its rows stands for it.
+        List<RowBlock.Row> inTime =
+                rows.stream().filter(row -> isInTime(row.timestampMs())).toList();
+        Optional<RowBlock.Row> match = BlockRows.firstMatch(
+                inTime, record.offset(), row -> query.filter().matches(partition, row));
+        add(
+                record,
+                outcome,
+                match.orElse((inTime.isEmpty() ? rows : inTime).get(0)).timestampMs(),
+                match.isPresent());
+    }
+
+    private void add(RecordView record, Outcome outcome, long timestampMs, boolean isAccepted) {
+        boolean isInTime = isInTime(timestampMs);
         boolean isMatch = isAccepted && (query.includesUncommitted() || !outcome.isUncommitted());
         Run run = isMatch && limit > 0 ? list(record.offset()) : runs.element();
         if (run.searched++ == 0) {
-            run.timestampMs = record.timestampMs();
+            run.timestampMs = timestampMs;
         }
         run.matches += isMatch ? 1 : 0;
         run.uncommitted += isAccepted && !isMatch ? 1 : 0;
         run.notJson += isInTime && query.filter().wasNotJson() ? 1 : 0;
         if (isInTime && limit == 0) {
-            histogram.add(record.timestampMs(), isMatch ? 1 : 0);
+            histogram.add(timestampMs, isMatch ? 1 : 0);
         }
     }
 
-    private boolean matches(RecordView record) {
-        List<RowBlock.Row> rows = BlockRows.of(record);
-        return rows == null || rows.isEmpty()
-                ? query.filter().matches(partition, record)
-                : BlockRows.anyMatch(
-                        rows, record.offset(), row -> query.filter().matches(partition, row));
+    private boolean isInTime(long timestampMs) {
+        return timestampMs >= query.fromMs() && timestampMs <= query.toMs();
     }
 
     private Run list(long offset) {

@@ -46,6 +46,7 @@ class ErrorsIT {
 
     private Splashdam node;
     private Api api;
+    private String exchange = "local";
 
     @BeforeEach
     void open() {
@@ -70,6 +71,7 @@ class ErrorsIT {
                 .with("state.dir", directory.resolve("state"))
                 .with("default.key.serde", Serdes.StringSerde.class)
                 .with("default.value.serde", Serdes.StringSerde.class)
+                .with("exchange", exchange)
                 .with("processing.exception.handler", "continue")
                 .with("errors.dead.letter.queue.topic.name", "dead");
         var application = new KafkaStreams(builder.build(), config, Embedded.on(node));
@@ -164,6 +166,22 @@ class ErrorsIT {
                 .mapValues(ErrorsIT::parse));
 
         assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("repartitioning");
+    }
+
+    @Test
+    void aRowOfABlockIsReplayedAlsoASecondTime() {
+        exchange = "packed";
+        var failures = new AtomicInteger(2);
+        List.of("1", "2", "3").forEach(value -> Records.append(node, "orders", 1, "k", value, "trace=1"));
+        try (KafkaStreams application = start(orders -> orders.repartition()
+                .mapValues(value -> parse(value.equals("2") && failures.getAndDecrement() > 0 ? "" : value)))) {
+            for (int letters = 1; letters <= 2; letters++) {
+                awaitRecords("dead", letters);
+                assertThat(api.post(REPLAY, select(api, 1)).body()).contains("\"written\":1");
+            }
+            awaitRecords("paid", 3);
+        }
+        assertThat(all("paid")).containsExactly("k=1[trace]", "k=3[trace]", "k=2[trace]");
     }
 
     private static String parse(String value) {

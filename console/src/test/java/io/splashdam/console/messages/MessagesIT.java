@@ -129,6 +129,23 @@ class MessagesIT {
     }
 
     @Test
+    void theTimeRangeAppliesToTheRowsOfABlock() {
+        node.client().createTopic("app-repartition", 1, Map.of());
+        // The rows have the times 1 and 2.
+        var batch = new BatchBuilder();
+        batch.begin(ByteBuffer.allocate(128));
+        batch.append(0, null, "splashdam-rows\1\2\2a\2x\0\2\2b\2y\0".getBytes(UTF_8));
+        node.client().append("app-repartition", 0, batch.build());
+
+        assertThat(List.of("{\"fromMs\":2}", "{\"fromMs\":3}", "{\"toMs\":0}"))
+                .map(range -> api.post(SEARCH.replace("orders", "app-repartition"), range)
+                        .json()
+                        .at("/progress/matches")
+                        .asInt())
+                .containsExactly(1, 0, 0);
+    }
+
+    @Test
     void uncommittedMessagesAreCountedAndShownOnRequest() {
         Map<String, Object> settings = Map.of("bootstrap.servers", node.listen(0), "transactional.id", "shop");
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
