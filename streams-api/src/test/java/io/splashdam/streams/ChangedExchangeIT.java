@@ -5,6 +5,7 @@ import static io.splashdam.streams.Rig.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.config.AuthorizerConfig;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.changes.StateChange;
 import io.splashdam.streams.kstream.EmitStrategy;
@@ -19,6 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -138,6 +147,27 @@ class ChangedExchangeIT {
         assertThatThrownBy(() -> rig.start(Mode.MEMBER, topology))
                 .hasMessageContainingAll("app-store-definitions", "exchange=topic");
 
+        catchUp(rig.start(Mode.MEMBER, topology, "exchange", "topic"));
+    }
+
+    @Test
+    void anExchangeThatCannotBeReadIsNotGuessed(@TempDir Path temp) throws Exception {
+        rig.close();
+        rig = new Rig(
+                temp,
+                Map.of("authorizer.class.name", AuthorizerConfig.STANDARD, "allow.everyone.if.no.acl.found", "true"));
+        Consumer<StreamsBuilder> topology =
+                builder -> builder.stream("in").repartition().to("out");
+        rig.start(Mode.MEMBER, topology).close();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
+            admin.createAcls(List.of(new AclBinding(
+                            new ResourcePattern(ResourceType.TOPIC, "app-store-definitions", PatternType.LITERAL),
+                            new AccessControlEntry("User:*", "*", AclOperation.WRITE, AclPermissionType.ALLOW))))
+                    .all()
+                    .get();
+        }
+        assertThatThrownBy(() -> rig.start(Mode.MEMBER, topology))
+                .hasMessageContaining("Allow it to read topic app-store-definitions");
         catchUp(rig.start(Mode.MEMBER, topology, "exchange", "topic"));
     }
 

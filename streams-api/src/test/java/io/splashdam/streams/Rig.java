@@ -27,9 +27,9 @@ import org.awaitility.core.ThrowingRunnable;
 final class Rig implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    final Splashdam splashdam = Splashdam.inMemory();
-    final LocalClient client = splashdam.client();
-    final Lines lines = new Lines(client);
+    final Splashdam splashdam;
+    final LocalClient client;
+    final Lines lines;
     private final Path temp;
     private final List<KafkaStreams> started = new ArrayList<>();
     private String bootstrap;
@@ -44,6 +44,13 @@ final class Rig implements AutoCloseable {
     }
 
     Rig(Path temp) {
+        this(temp, Map.of());
+    }
+
+    Rig(Path temp, Map<String, String> ofBroker) {
+        this.splashdam = Splashdam.inMemory(ofBroker);
+        this.client = splashdam.client();
+        this.lines = new Lines(client);
         this.temp = temp;
         create("in", "out");
     }

@@ -55,10 +55,8 @@ public final class ChangeCheck {
         Set<String> topics = ifAllowed("check its state", logClient::topics, Set.of());
         Map<String, StoreDefinition> definitions = new TreeMap<>();
         if (topics.contains(StoreDefinitions.topic(applicationId))) {
-            definitions.putAll(ifAllowed(
-                    "check the definitions of its stores",
-                    () -> StoreDefinitions.read(logClient, applicationId),
-                    Map.of()));
+            definitions.putAll(
+                    ifAllowed("check the definitions of its stores", () -> readDefinitions(topology), Map.of()));
         }
         StoreDefinition recorded =
                 Objects.requireNonNullElse(definitions.remove(StoreDefinitions.EXCHANGE), StoreDefinition.UNKNOWN);
@@ -73,6 +71,22 @@ public final class ChangeCheck {
                 new Comparison(declared, stored, names),
                 exchange.change(),
                 settings.list(StatePlan.ACCEPT));
+    }
+
+    /** An application that would use another exchange may go on without them: it never reads a block as a record. */
+    private Map<String, StoreDefinition> readDefinitions(ProcessorTopology topology) {
+        try {
+            return StoreDefinitions.read(logClient, applicationId);
+        } catch (LogAccessFailure e) {
+            if (LogAccessFailure.isTimeout(e)
+                    || topology.repartitions().isEmpty()
+                    || settings.exchange(logClient) != Exchange.PACKED) {
+                throw e;
+            }
+            throw new StartFailure("Application " + applicationId + " cannot find out the exchange of its last run ("
+                    + e.getMessage() + "). Allow it to read topic " + StoreDefinitions.topic(applicationId)
+                    + ", or set exchange=topic if it has never used another one");
+        }
     }
 
     /** Returns the exchange with which the application runs. */
