@@ -17,6 +17,7 @@ import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.Record;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -114,6 +115,35 @@ class PackedExchangeIT {
         catchUp(app);
         assertThat(rig.lines.values("out")).containsExactly("a", "b".repeat(20_000), "d");
         assertThat(app.droppedRecords()).hasSize(1);
+    }
+
+    @Test
+    void anUnforeseenRefusalOfARowIsSkippedOrExplained() throws Exception {
+        // With compression, only the broker knows which records are too large.
+        rig.lines.write("in", 0, "a", new BigInteger(400_000, new Random(1)).toString(32), "c");
+        Function<String, KafkaStreams> start = guarantee -> rig.start(
+                Mode.MEMBER,
+                builder -> builder.stream("in")
+                        .selectKey((key, value) -> "k")
+                        .repartition()
+                        .to("out"),
+                "topic.max.message.bytes",
+                30_000,
+                "compression.type",
+                "gzip",
+                "production.exception.handler",
+                "continue",
+                "application.id",
+                guarantee,
+                "processing.guarantee",
+                guarantee);
+        KafkaStreams app = start.apply("at_least_once");
+        catchUp(app);
+        assertThat(rig.lines.values("out")).containsExactly("a", "c");
+        assertThat(app.droppedRecords()).hasSize(1);
+
+        assertThat(Rig.failureOf(start.apply("exactly_once_v2")))
+                .hasMessageContainingAll("cannot skip a record", "-repartition", "at_least_once");
     }
 
     @ParameterizedTest

@@ -6,6 +6,8 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Packs the rows that the tasks of a thread send to a repartition topic into one block for each partition. */
@@ -57,6 +59,30 @@ final class PackedTopic implements Outputs.TopicOutput {
         } else {
             block.add(serialized);
         }
+    }
+
+    @Override
+    public boolean mayRefuseLater() {
+        return topic.mayRefuseLater();
+    }
+
+    /** Only a row with a block of its own can be skipped. The handler gets the row instead of the block. */
+    @Override
+    public void append(int partition, Row serialized, RefusalHandler handler) {
+        if (BlockBuilder.maxBytesOf(serialized) <= maxRowBytes) {
+            append(partition, serialized);
+            return;
+        }
+        long timestampMs = serialized.timestampMs();
+        byte[] key = serialized.key().copyOfBytes();
+        byte[] value = serialized.value().copyOfBytes();
+        List<Header> headers = serialized.headers();
+        send(partition);
+        topic.append(
+                partition,
+                alone(serialized),
+                (block, cause) -> handler.onRefused(
+                        new ProducerRecord<>(block.topic(), partition, timestampMs, key, value, headers), cause));
     }
 
     /** Sends all collected rows. */

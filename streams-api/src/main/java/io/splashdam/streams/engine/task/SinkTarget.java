@@ -12,9 +12,14 @@ public interface SinkTarget {
     /** Returns the number of partitions of the topic. */
     int partitionCount();
 
-    /** Returns true if records go to Kafka's producer, which can choose their partitions and may refuse them later. */
+    /** Returns true if records go to Kafka's producer, which can choose their partitions. */
     default boolean hasProducer() {
         return false;
+    }
+
+    /** Returns true if a {@link RefusalHandler} may be called. */
+    default boolean mayRefuseLater() {
+        return hasProducer();
     }
 
     /** Returns the exception with which the log would refuse a record, or null if no reason is known. */

@@ -61,7 +61,7 @@ final class TopicSink implements Operator {
         this.policy = policy;
         this.partitioner = node.partitioner() instanceof RowPartitioner chosen ? chosen : null;
         this.keyEndBytes = node.partitioner() instanceof KeyPrefixPartitioner prefix ? prefix.withoutLastBytes() : 0;
-        this.isHandlingRefusals = target.hasProducer() && policy.handlesRefusals();
+        this.isHandlingRefusals = target.mayRefuseLater() && policy.handlesRefusals();
         this.usesHeaders = format.usesHeaders();
         this.bytesWithoutKey = (long) taskPartition * STICKY_BYTES;
     }
