@@ -4,6 +4,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.runtime.EndOffsetCheck;
 import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -43,6 +44,12 @@ public record CatchUp(Lifecycle app) {
                 return false;
             }
             previous = next;
+        }
+        // The log shows the offsets of a commit before the stores show its changes as committed.
+        for (StreamThread thread : app.started().threads()) {
+            if (!thread.awaitPendingCommit(deadlineNs - System.nanoTime())) {
+                return false;
+            }
         }
         return true;
     }

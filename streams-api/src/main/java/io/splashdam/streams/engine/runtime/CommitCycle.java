@@ -8,6 +8,8 @@ import io.splashdam.streams.engine.task.Task;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,7 @@ final class CommitCycle {
     private Map<TopicPartition, Long> pendingOffsets = Map.of();
     private boolean isBlocking;
     private OutputTransaction.@Nullable PendingCommit pending;
+    private volatile CountDownLatch finished = new CountDownLatch(0);
 
     CommitCycle(
             OutputTransaction transaction,
@@ -120,6 +123,7 @@ final class CommitCycle {
             transaction.offsetMetadata(ofOffsets);
         }
         pendingOffsets = Map.copyOf(nextOffsets);
+        finished = new CountDownLatch(1);
         pending = transaction.beginCommit(onCompletion);
         for (Task task : tasks) {
             task.onCommitBegun();
@@ -139,6 +143,12 @@ final class CommitCycle {
         for (Task task : tasks) {
             task.onCommitted(positions(task, written), nowMs);
         }
+        finished.countDown();
+    }
+
+    /** Waits until the stores have the commit that is pending now, or it is abandoned. May be called by any thread. */
+    boolean awaitFinished(long timeoutNs) throws InterruptedException {
+        return finished.await(timeoutNs, TimeUnit.NANOSECONDS);
     }
 
     /**
@@ -146,6 +156,7 @@ final class CommitCycle {
      * the next start.
      */
     void abandon() {
+        finished.countDown();
         OutputTransaction.PendingCommit begun = pending;
         pending = null;
         if (begun != null) {

@@ -477,6 +477,11 @@ public final class Engine implements AutoCloseable {
         }
     }
 
+    /** See {@link CommitCycle#awaitFinished}. */
+    boolean awaitPendingCommit(long timeoutNs) throws InterruptedException {
+        return commitCycle.awaitFinished(timeoutNs);
+    }
+
     /** Returns the tasks that are running now. May be called by any thread. */
     RunningTasks running() {
         return running;

@@ -345,6 +345,11 @@ public final class StreamThread {
         return engine.inputOffsets();
     }
 
+    /** See {@link CommitCycle#awaitFinished}. May be called by any thread. */
+    public boolean awaitPendingCommit(long timeoutNs) throws InterruptedException {
+        return engine.awaitPendingCommit(timeoutNs);
+    }
+
     /** Returns true if this thread runs the task. May be called by any thread. */
     public boolean runs(TaskId task) {
         return engine.running().ids().contains(task);
