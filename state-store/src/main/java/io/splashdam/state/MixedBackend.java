@@ -184,11 +184,6 @@ public final class MixedBackend implements StateBackend {
         }
 
         @Override
-        public long sizeBytes() {
-            return writes.values().stream().mapToLong(StateWrite::sizeBytes).sum();
-        }
-
-        @Override
         public void apply() {
             writes.values().forEach(StateWrite::apply);
             externalPositions.forEach(Runnable::run);

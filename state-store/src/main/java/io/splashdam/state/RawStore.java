@@ -614,6 +614,15 @@ public final class RawStore {
         return cache.sizeBytes() + versionBytes() > limit.bytes() || cache.unwrittenBytes() > limit.unwrittenBytes();
     }
 
+    long unwrittenBytes() {
+        return cache.unwrittenBytes();
+    }
+
+    /** Returns an empty buffer for a restore of this store. */
+    public RestoredEntries newRestoredEntries() {
+        return new RestoredEntries(index, limit);
+    }
+
     private long versionBytes() {
         return versionChanges == null ? 0 : versionChanges.sizeBytes();
     }
@@ -632,19 +641,11 @@ public final class RawStore {
             throw new IllegalStateException(
                     "Expected store " + name() + " to have no uncommitted changes, but found " + cache.dirtyCount());
         }
-        byte[] arena = cache.arena();
         byte[] below = deletedBelow;
         for (long sorted : KeyOrder.ofUnwritten(cache)) {
-            int slot = (int) sorted;
-            int length = cache.valueLength(slot);
-            if (below != null && isBelow(below, slot)) {
-                // The range deletion below removes it.
-                continue;
-            }
-            if (length < 0) {
-                write.delete(index, arena, cache.keyAt(slot), cache.keyLength(slot));
-            } else {
-                write.put(index, arena, cache.keyAt(slot), cache.keyLength(slot), arena, cache.valueAt(slot), length);
+            // The range deletion removes the others.
+            if (below == null || !isBelow(below, (int) sorted)) {
+                cache.addTo(write, index, (int) sorted);
             }
         }
         if (below != null) {

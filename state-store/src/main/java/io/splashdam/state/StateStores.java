@@ -179,6 +179,11 @@ public final class StateStores implements AutoCloseable {
         }
     }
 
+    /** Returns the size on the heap of the entries that {@link #write} would write. */
+    public long unwrittenBytes() {
+        return stores.stream().mapToLong(RawStore::unwrittenBytes).sum();
+    }
+
     /** Writes the changes like {@link #write(long)}, with the time of the last commit. */
     public void write() {
         write(committedMs);

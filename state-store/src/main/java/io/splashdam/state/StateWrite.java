@@ -18,9 +18,6 @@ public interface StateWrite {
      */
     void position(int store, long nextOffset, long inStepMs);
 
-    /** Returns the size of the collected changes in bytes. */
-    long sizeBytes();
-
     /** Applies all changes. */
     void apply();
 }

@@ -99,7 +99,7 @@ final class StoreCache {
         this(2 * FIRST_SLOTS, FIRST_SLOTS << SLOT_SHIFT, FIRST_ARENA_BYTES);
     }
 
-    /** Returns an instance for a store that is only read. */
+    /** Returns an instance that is likely to get few entries. */
     static StoreCache smallest() {
         return new StoreCache(4, 1 << SLOT_SHIFT, 0);
     }
@@ -449,6 +449,15 @@ final class StoreCache {
 
     int unwrittenSlot(int index) {
         return unwritten[index];
+    }
+
+    /** Adds the value of a slot, or its deletion, to a write. */
+    void addTo(StateWrite write, int store, int slot) {
+        if (valueLength(slot) < 0) {
+            write.delete(store, arena, keyAt(slot), keyLength(slot));
+        } else {
+            write.put(store, arena, keyAt(slot), keyLength(slot), arena, valueAt(slot), valueLength(slot));
+        }
     }
 
     /** Marks all entries as written to the backend. No entry may be dirty. */

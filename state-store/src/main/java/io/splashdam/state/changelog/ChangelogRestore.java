@@ -3,6 +3,7 @@ package io.splashdam.state.changelog;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.ExternalStore;
 import io.splashdam.state.RawStore;
+import io.splashdam.state.RestoredEntries;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StateWrite;
@@ -16,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Restores a store from its changelog. Owned by the task's thread. */
 public final class ChangelogRestore {
-    /** The size of the writes to the store. */
-    private static final long WRITE_BYTES = 1L << 20;
-
     private final StateStores stores;
     private final long nowMs;
     private final RestoreProgress progress;
@@ -33,7 +31,7 @@ public final class ChangelogRestore {
     private final ByteSink value = new ByteSink(256);
     private final KeyCheck keys;
     private final Receiver receiver = new Receiver();
-    private StateWrite write;
+    private final RestoredEntries entries;
     private long records;
 
     private ChangelogRestore(
@@ -47,7 +45,7 @@ public final class ChangelogRestore {
         this.versions = external == null && store.spec().shape().kind() == StoreShape.Kind.VERSIONED
                 ? new VersionedStore(store)
                 : null;
-        this.write = stores.restoreWrite();
+        this.entries = store.newRestoredEntries();
         this.keys = new KeyCheck(store.spec(), areOldRecordsDeleted);
     }
 
@@ -110,7 +108,9 @@ public final class ChangelogRestore {
                         + " after offset " + next + " and before " + to + ", but found none");
             }
             next = read;
-            if (external != null || write.sizeBytes() >= WRITE_BYTES || (versions != null && store.isFull())) {
+            if (external != null
+                    || (versions == null ? entries.isFull() : store.isFull())
+                    || progress.isAwaitingWrite()) {
                 writeUpTo(next);
             }
         }
@@ -120,6 +120,8 @@ public final class ChangelogRestore {
 
     private void writeUpTo(long position) {
         keys.checkKind();
+        StateWrite write = stores.restoreWrite();
+        entries.moveTo(write);
         if (versions != null) {
             stores.addRestored(store.name(), write);
         }
@@ -132,7 +134,6 @@ public final class ChangelogRestore {
             stores.onRestored(store.name());
         }
         progress.onRestored(position, records);
-        write = stores.restoreWrite();
     }
 
     private void apply(
@@ -164,7 +165,7 @@ public final class ChangelogRestore {
     private void write(
             long timestampMs, byte[] key, int keyAt, int keyLength, byte[] bytes, int valueAt, int valueLength) {
         if (valueLength < 0) {
-            write.delete(index, key, keyAt, keyLength);
+            entries.delete(key, keyAt, keyLength);
             return;
         }
         value.clear();
@@ -175,7 +176,7 @@ public final class ChangelogRestore {
             StoredHeaders.write(receiver.headers, HeaderEntry::key, HeaderEntry::value, value);
         }
         value.write(bytes, valueAt, valueLength);
-        write.put(index, key, keyAt, keyLength, value.array(), 0, value.size());
+        entries.put(key, keyAt, keyLength, value);
     }
 
     // Headers are never compared.

@@ -8,6 +8,11 @@ public interface RestoreProgress {
     /** Called when it is known which records are missing. */
     default void onPlanned(RestorePlan plan) {}
 
+    /** Returns true if the records that have been read are to be written and reported now. */
+    default boolean isAwaitingWrite() {
+        return false;
+    }
+
     /**
      * Called when records have been written to the store.
      *

@@ -128,26 +128,22 @@ public final class MemoryBackend implements StateBackend {
 
     private final class MapWrite implements StateWrite {
         private final List<Runnable> changes = new ArrayList<>();
-        private long sizeBytes;
 
         @Override
         public void put(int store, byte[] key, int keyAt, int keyLength, byte[] value, int valueAt, int valueLength) {
             byte[] k = Arrays.copyOfRange(key, keyAt, keyAt + keyLength);
             byte[] v = Arrays.copyOfRange(value, valueAt, valueAt + valueLength);
-            sizeBytes += keyLength + valueLength;
             changes.add(() -> tables.get(store).put(k, v));
         }
 
         @Override
         public void delete(int store, byte[] key, int keyAt, int keyLength) {
             byte[] k = Arrays.copyOfRange(key, keyAt, keyAt + keyLength);
-            sizeBytes += keyLength;
             changes.add(() -> tables.get(store).remove(k));
         }
 
         @Override
         public void deleteRange(int store, byte[] from, byte[] to) {
-            sizeBytes += from.length + to.length;
             changes.add(() -> tables.get(store).subMap(from, to).clear());
         }
 
@@ -157,17 +153,11 @@ public final class MemoryBackend implements StateBackend {
         }
 
         @Override
-        public long sizeBytes() {
-            return sizeBytes;
-        }
-
-        @Override
         public void apply() {
             synchronized (MemoryBackend.this) {
                 changes.forEach(Runnable::run);
             }
             changes.clear();
-            sizeBytes = 0;
         }
     }
 }

@@ -416,11 +416,6 @@ public final class RocksBackend implements StateBackend {
         }
 
         @Override
-        public long sizeBytes() {
-            return encoder.sizeBytes();
-        }
-
-        @Override
         public void apply() {
             if (encoder.isEmpty()) {
                 return;

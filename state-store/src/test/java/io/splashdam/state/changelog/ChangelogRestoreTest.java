@@ -11,9 +11,14 @@ import io.splashdam.state.ValueLayout;
 import io.splashdam.state.memory.MemoryBackend;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChangelogRestoreTest {
     private static final byte[] KEY = {1};
@@ -91,6 +96,45 @@ class ChangelogRestoreTest {
         assertThat(windows.fetch(KEY, 95_000)).containsExactly(6);
         assertThat(windows.fetch(KEY, 90_000)).isNull();
         assertThat(windows.streamTimeMs()).isEqualTo(60_000);
+    }
+
+    /** Few keys need two writes, and many fill the buffer more often. Each write must match its position. */
+    @ParameterizedTest
+    @CsvSource({"50, false, 2, 2", "5000, false, 3, 10", "5, true, 12000, 12001"})
+    void eachWriteHasTheLastValueOfEachKey(int keys, boolean isAwaitingWrite, int minWrites, int maxWrites) {
+        var backend = new MemoryBackend(1);
+        var restored = new StateStores(List.of(new StoreSpec("s", ValueLayout.PLAIN, true)), backend, 1 << 17);
+        var random = new Random(keys);
+        for (int i = 0; i < 12_000; i++) {
+            byte[] value =
+                    ByteBuffer.allocate(4 + random.nextInt(800)).putInt(i).array();
+            log.add(i, ByteBuffer.allocate(4).putInt(random.nextInt(keys)).array(), i % 7 == 0 ? null : value);
+        }
+        var progress = new RestoreProgress() {
+            final Map<byte[], byte[]> expected = new TreeMap<>(Arrays::compare);
+            int offset;
+            int writes;
+
+            @Override
+            public boolean isAwaitingWrite() {
+                return isAwaitingWrite;
+            }
+
+            @Override
+            public void onRestored(long nextOffset, long recordsSoFar) {
+                writes++;
+                for (; offset < restored.position("s"); offset++) {
+                    expected.put(log.keys.get(offset), log.values.get(offset));
+                }
+                expected.forEach(
+                        (key, value) -> assertThat(backend.get(0, key, 0, 4)).isEqualTo(value));
+            }
+        };
+
+        ChangelogRestore.run(restored, "s", log, StateBackend.NO_TIME, progress);
+
+        assertThat(progress.offset).isEqualTo(12_000);
+        assertThat(progress.writes).isBetween(minWrites, maxWrites);
     }
 
     /** A changelog in a list. Each read returns one record. */

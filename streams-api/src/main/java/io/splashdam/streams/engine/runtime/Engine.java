@@ -499,11 +499,13 @@ public final class Engine implements AutoCloseable {
 
     /** Commits, and writes the changes that the stores hold on the heap to their backends. */
     public void writeStores() {
-        finishCommit();
-        if (hasUncommitted()) {
-            commit();
-        }
-        storeFlush.write(commitCycle.tasks(), taskRunner.nowMs());
+        writeStores(Long.MAX_VALUE);
+    }
+
+    /** Commits, and does one step of {@link StoreFlush#write}. Returns true if it was the last one. */
+    boolean writeStores(long stepBytes) {
+        commitIfNeeded();
+        return storeFlush.write(commitCycle.tasks(), stepBytes, taskRunner.nowMs());
     }
 
     /** Returns {@link StoreFlush#unflushedChanges}. May be called by any thread. */

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Makes the committed changes of an engine's stores durable, so that they do not have to be replayed after a crash.
@@ -19,6 +20,9 @@ final class StoreFlush {
 
     /** The changelog positions of the stores when they were last written to their backends. */
     private volatile Map<TaskId, Long> writtenPositions = Map.of();
+
+    /** The tasks that an unfinished {@link #write} has written, with their positions. */
+    private final Map<Task, Long> written = new HashMap<>();
 
     StoreFlush(StoreOpener stores) {
         this.stores = stores;
@@ -39,18 +43,32 @@ final class StoreFlush {
         return unflushedChanges;
     }
 
-    /** Writes the changes that the stores hold on the heap to their backends. All of them must be committed. */
-    void write(List<Task> tasks, long nowMs) {
-        Map<TaskId, Long> now = new HashMap<>();
+    /**
+     * Writes the changes that the stores hold on the heap to their backends. All of them must be committed.
+     *
+     * @param stepBytes no further task is written after this much
+     * @return false if tasks remain, with which the next call continues
+     */
+    boolean write(List<Task> tasks, long stepBytes, long nowMs) {
+        written.keySet().retainAll(tasks);
+        if (written.isEmpty()) {
+            unflushedChanges = 0;
+        }
+        long bytes = 0;
         for (Task task : tasks) {
             StateStores opened = task.stores();
-            if (opened != null) {
+            if (opened != null && !written.containsKey(task)) {
+                if (bytes >= stepBytes) {
+                    return false;
+                }
+                bytes += opened.unwrittenBytes();
                 opened.write(nowMs);
-                now.put(task.id(), TaskStores.position(opened));
+                written.put(task, TaskStores.position(opened));
             }
         }
-        writtenPositions = now;
-        unflushedChanges = 0;
+        writtenPositions = written.keySet().stream().collect(Collectors.toMap(Task::id, written::get));
+        written.clear();
+        return true;
     }
 
     /**

@@ -36,6 +36,12 @@ public final class StreamThread {
     /** How long a closing thread waits for a rebalance, which can last until the session of another member expires. */
     private static final long MAX_CLOSING_REBALANCE_MS = 20_000;
 
+    /** Large caches are written in steps of about this size, because no records are processed meanwhile (ADR 92). */
+    private static final long WRITE_STEP_BYTES = 8L << 20;
+
+    /** Between two steps, the thread catches up with its input for this long. */
+    private static final long WRITE_STEP_GAP_MS = 200;
+
     private static final long REPLACE_DELAY_NS = 100_000_000;
 
     private final Supplier<ThreadTasks> taskFactory;
@@ -55,6 +61,7 @@ public final class StreamThread {
     private ThreadTasks tasks;
     private ThreadMetrics metrics = ThreadMetrics.NONE;
     private Set<TaskId> countedTasks = Set.of();
+    private long writeStepEndedMs;
     private volatile Engine engine;
     private volatile RecordSource source;
     private volatile boolean isRunningAllTasks;
@@ -294,10 +301,14 @@ public final class StreamThread {
 
     private void writeStoresIfRequested() {
         Executor flusher = storeFlusher;
-        if (flusher != null && tasks.canCommit()) {
-            engine.writeStores();
+        if (flusher == null || !tasks.canCommit() || Math.abs(clock.millis() - writeStepEndedMs) < WRITE_STEP_GAP_MS) {
+            return;
+        }
+        if (engine.writeStores(WRITE_STEP_BYTES)) {
             storeFlusher = null;
             flusher.execute(engine::flushStores);
+        } else {
+            writeStepEndedMs = clock.millis();
         }
     }
 

@@ -38,6 +38,11 @@ final class SuspendableRestore implements RestoreProgress {
     }
 
     @Override
+    public boolean isAwaitingWrite() {
+        return shouldSuspend.getAsBoolean();
+    }
+
+    @Override
     public void onRestored(long nextOffset, long recordsSoFar) {
         progress.onRestored(nextOffset, recordsSoFar);
         if (nextOffset < endOffset && shouldSuspend.getAsBoolean()) {

@@ -44,6 +44,25 @@ class FullStoresTest {
         }
     }
 
+    @Test
+    void aWriteInStepsTakesEachTaskOnceAndLeavesLaterChangesToTheNextFlush() {
+        try (Engine engine = start()) {
+            engine.store("s").forEach(store -> store.put(new byte[] {9}, new byte[9]));
+            engine.commit();
+
+            assertThat(engine.writeStores(1)).isFalse();
+            engine.store("s").forEach(store -> store.put(new byte[] {8}, new byte[9]));
+            engine.commit();
+            assertThat(engine.writeStores(1)).isFalse();
+            assertThat(engine.writeStores(1)).isTrue();
+
+            assertThat(engine.running().tasks().values())
+                    .extracting(task -> task.stores().unwrittenBytes() > 0)
+                    .containsExactlyInAnyOrder(true, false, false);
+            assertThat(engine.unflushedChanges()).isEqualTo(TASKS);
+        }
+    }
+
     private static Engine start() {
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream("in")
