@@ -86,6 +86,10 @@ final class CacheLimit {
             if (found * ENTRIES_PER_FOUND >= entries && pool.heap() == HeapState.FREE) {
                 wantedBytes = Math.min(MAX_BORROWED_BYTES, 2 * bytes() - ownBytes);
                 pool.request(this, wantedBytes);
+                // If the keys do not fit, large writes save little, and those of all tasks would form one pause.
+                if (usedBytes > bytes()) {
+                    smallWritesLeft = SMALL_WRITES;
+                }
             }
             found = 0;
         }

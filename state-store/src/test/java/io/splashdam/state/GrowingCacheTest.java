@@ -60,6 +60,14 @@ class GrowingCacheTest {
     }
 
     @Test
+    void writesAreSmallIfTheKeysDoNotFitIntoTheLargestCache() {
+        StateStores stores = open(growing);
+        update(stores, 20_000, 4);
+
+        assertThat(update(stores, 20_000, 1).unwritten).isEqualTo(OWN_ENTRIES + 1);
+    }
+
+    @Test
     void anIdleStoreGivesHalfOfThePoolToAnotherOneAndTheRestWhenItIsClosed() {
         StateStores first = open(growing);
         StateStores second = open(growing);
