@@ -42,6 +42,7 @@ public final class HostedWorker implements PluginWorker {
             Map<String, String> settings = new HashMap<>(context.settings());
             WorkerSettingsProvider.addTo(settings);
             SinkTakeover.addTo(settings);
+            started.push(WorkerFile.offer(settings));
             Plugins plugins = PluginScan.load(settings);
             plugins.compareAndSwapWithDelegatingLoader();
             return open(context, plugins, new DistributedConfig(settings));
