@@ -1,0 +1,67 @@
+package io.splashdam.tests.connect;
+
+import static io.splashdam.tests.connect.Machine.command;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.connect.jdbc.Postgres;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs {@code connectors --install} with Maven Central. */
+class InstallIT extends WithPlugins {
+    private static final String INSTALL = "connectors --install io.debezium:debezium-connector-jdbc:";
+    private static final String VERSION = "3.5.0.Final";
+    private static final String FOLDER = "plugins/debezium-connector-jdbc-" + VERSION;
+
+    @Test
+    void anUnknownVersionWritesNothing() throws Exception {
+        assertThat(machine.start(INSTALL + "0.0.0 --plugins new").awaitExit(3))
+                .contains("no repository has", "check the name and the version");
+        assertThat(machine.directory.resolve("new")).doesNotExist();
+    }
+
+    @Test
+    void theJarsOfTheWorkerAreLeftOutAndASecondInstallationChangesNothing() throws Exception {
+        // This plugin depends on Kafka's client and runtime, Jackson and SLF4J.
+        String install = "connectors --install org.apache.kafka:connect-mirror:4.3.2 --plugins new";
+        Path folder = machine.directory.resolve("new/connect-mirror-4.3.2");
+        machine.start(install).awaitExit(0);
+        var modified = Files.getLastModifiedTime(folder);
+
+        machine.start(install).awaitExit(0);
+
+        assertThat(folder.toFile().list())
+                .contains("connect-mirror-4.3.2.jar", "connect-mirror-client-4.3.2.jar")
+                .noneMatch(jar -> jar.matches("(jackson|kafka|slf4j|connect-(api|json|runtime))-.*"));
+        assertThat(Files.getLastModifiedTime(folder)).isEqualTo(modified);
+        assertThat(folder.getParent().toFile().list()).hasSize(1);
+    }
+
+    @Test
+    @Tag("soak")
+    void aFolderWithJacksonGivesTheRemedy() throws Exception {
+        machine.start(INSTALL + VERSION).awaitExit(0);
+        try (var jars = Files.newDirectoryStream(
+                Machine.INSTALLATION.resolve("connect/worker"), "jackson-{core,databind,annotations}-*")) {
+            for (Path jar : jars) {
+                Files.copy(jar, machine.directory.resolve(FOLDER).resolve(jar.getFileName()));
+            }
+        }
+        var broker = machine.start("broker --data data --listen 127.0.0.1:0 --connect 127.0.0.1:0");
+        try (var postgres = Postgres.start()) {
+            Path sink = machine.write(
+                    "out.properties",
+                    "connector.class=JdbcSinkConnector",
+                    "topics=rows",
+                    "connection.url=" + postgres.url(),
+                    "connection.username=splashdam",
+                    "connection.password=unchecked");
+
+            assertThat(command(1, "connectors --apply " + sink + " --connect " + broker.field("connect")))
+                    .hasLineCount(1)
+                    .contains("connector out", "remove the jars of Jackson");
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.splashdam.tests.connect;
+
+import java.beans.Expression;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+
+/** Calls the client library in a plugin's folder, so that the build does not depend on it. Owned by the test's thread. */
+final class PluginLibrary extends URLClassLoader {
+    PluginLibrary(Path folder) throws IOException {
+        super(new URL[0], Thread.currentThread().getContextClassLoader());
+        for (File jar : folder.toFile().listFiles()) {
+            addURL(jar.toURI().toURL());
+        }
+        Thread.currentThread().setContextClassLoader(this);
+    }
+
+    /** An object or a class of the library. The constructor of a class is its method "new". */
+    record Handle(Object value) {
+        Handle call(String method, Object... arguments) throws Exception {
+            return new Handle(new Expression(value, method, arguments).getValue());
+        }
+    }
+
+    Handle type(String name) throws ClassNotFoundException {
+        return new Handle(loadClass(name));
+    }
+
+    @Override
+    public void close() throws IOException {
+        Thread.currentThread().setContextClassLoader(getParent());
+        super.close();
+    }
+}

@@ -1,0 +1,282 @@
+package io.splashdam.tests.connect;
+
+import static io.splashdam.tests.connect.Machine.command;
+import static io.splashdam.tests.connect.Machine.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.splashdam.tests.connect.PluginLibrary.Handle;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Installs the plugins of docs/compatibility.md with its commands, and kills the broker while they copy records. */
+@Tag("soak")
+class RealPluginsIT {
+    /** Each start has other ports. */
+    private static final String BROKER = "broker --data data --listen 127.0.0.1:0 --connect 127.0.0.1:0";
+
+    private static final int BATCH = 20;
+
+    private final List<String> written = new ArrayList<>();
+    private Machine machine;
+    private Machine.Running broker;
+    private String login = "";
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path temp;
+
+    @BeforeEach
+    void open() {
+        machine = new Machine(temp);
+    }
+
+    @AfterEach
+    void close() {
+        machine.close();
+    }
+
+    @Test
+    void fileStreamRunsAsInTheGuide() throws Throwable {
+        machine.start(documented("kafka-connect.md", "(connectors --install \\S+connect-file\\S+)"))
+                .awaitExit(0);
+        machine.write("README.md");
+        start(
+                machine.write("lines.json", documented("kafka-connect.md", "(?s)```json\n(.*?)```")),
+                machine.write(
+                        "out.properties",
+                        "connector.class=FileStreamSink",
+                        "topics=lines",
+                        "file=copy",
+                        TestPlugins.STRINGS));
+
+        copyThroughAKill(
+                batch -> Files.write(temp.resolve("README.md"), batch, StandardOpenOption.APPEND),
+                () -> machine.lines("copy"));
+
+        assertThat(consume("lines")).isEqualTo(written);
+    }
+
+    @Test
+    void icebergFindsTheAddressAndTheLoginOfTheWorker() throws Throwable {
+        Path plugin = install("iceberg-kafka-connect");
+        command(0, "secure --data " + temp.resolve("data"));
+        login = " --command-config " + temp.resolve("data/security/client.properties");
+        start(machine.write("lake.properties", """
+                connector.class=org.apache.iceberg.connect.IcebergSinkConnector
+                topics=events
+                value.converter=org.apache.kafka.connect.json.JsonConverter
+                value.converter.schemas.enable=false
+                iceberg.tables=db.events
+                iceberg.tables.auto-create-enabled=true
+                iceberg.control.commit.interval-ms=1000
+                iceberg.catalog.type=hadoop
+                iceberg.catalog.warehouse=""" + temp.toUri()));
+
+        try (var iceberg = new PluginLibrary(plugin)) {
+            Handle tables =
+                    iceberg.type("org.apache.iceberg.hadoop.HadoopTables").call("new");
+            List<String> copied = copyThroughAKill(batch -> produce(broker, batch), () -> {
+                assertThat(temp.resolve("db/events/metadata/version-hint.text")).exists();
+                Handle scan = iceberg.type("org.apache.iceberg.data.IcebergGenerics")
+                        .call("read", tables.call("load", temp + "/db/events").value())
+                        .call("build");
+                List<String> rows = new ArrayList<>();
+                for (Object row : (Iterable<?>) scan.value()) {
+                    rows.add(record(new Handle(row).call("getField", "n").value()));
+                }
+                return rows;
+            });
+            assertThat(copied).doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void mirrorMakerCopiesRecordsAndTheOffsetsOfGroups() throws Throwable {
+        install("connect-mirror");
+        var far = machine.start("broker --data far --listen 127.0.0.1:0");
+        produce(far, nextBatch());
+        command(0, "consume --topic events --group readers --from-beginning -e --bootstrap " + far.field("kafka"));
+        String both = """
+                key.converter=org.apache.kafka.connect.converters.ByteArrayConverter
+                value.converter=org.apache.kafka.connect.converters.ByteArrayConverter
+                topics=events
+                replication.factor=1
+                offset-syncs.topic.replication.factor=1
+                checkpoints.topic.replication.factor=1
+                heartbeats.topic.replication.factor=1
+                emit.checkpoints.interval.seconds=1
+                sync.group.offsets.enabled=true
+                sync.group.offsets.interval.seconds=1
+                target.cluster.bootstrap.servers=${worker:bootstrap.servers}
+                source.consumer.isolation.level=read_committed
+                source.cluster.alias=far
+                source.cluster.bootstrap.servers=""" + far.field("kafka");
+        start(
+                machine.write(
+                        "records.properties",
+                        "connector.class=MirrorSourceConnector",
+                        "exactly.once.support=required",
+                        both),
+                machine.write("groups.properties", "connector.class=MirrorCheckpointConnector", both),
+                machine.write("beats.properties", "connector.class=MirrorHeartbeatConnector", both));
+
+        assertThat(copyThroughAKill(batch -> produce(far, batch), () -> consume("far.events")))
+                .isEqualTo(written);
+
+        String near = " --bootstrap " + broker.field("kafka");
+        eventually(() -> assertThat(command(0, "groups --describe --group readers" + near))
+                .contains("far.events"));
+        command(0, "consume --topic heartbeats --from-beginning --max-messages 1 --timeout-ms 60000" + near);
+    }
+
+    @Test
+    void mongoDbCopiesACollection() throws Throwable {
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "mongod"))),
+                "mongod is not on the PATH");
+        Path plugin = install("mongo-kafka-connect");
+        String address = Machine.freeAddress();
+        Files.createDirectory(temp.resolve("db"));
+        machine.start(
+                List.of(("mongod --replSet rs --dbpath db --nounixsocket --bind_ip " + address.replace(":", " --port "))
+                        .split(" ")));
+        String uri = "mongodb://" + address + "/?directConnection=true";
+        try (var mongo = new PluginLibrary(plugin);
+                var client = (AutoCloseable) mongo.type("com.mongodb.client.MongoClients")
+                        .call("create", uri)
+                        .value()) {
+            Handle admin = new Handle(client).call("getDatabase", "admin");
+            Handle shop = new Handle(client).call("getDatabase", "shop");
+            run(mongo, admin, "{replSetInitiate: {}}");
+            eventually(() -> assertThat(run(mongo, admin, "{hello: 1}").get("isWritablePrimary"))
+                    .isEqualTo(true));
+            run(mongo, shop, "{create: 'events'}");
+            String both = String.join("\n", "connection.uri=" + uri, "database=shop", TestPlugins.STRINGS);
+            start(machine.write("in.properties", both, """
+                            connector.class=com.mongodb.kafka.connect.MongoSourceConnector
+                            collection=events
+                            publish.full.document.only=true"""), machine.write("out.properties", both, """
+                            connector.class=com.mongodb.kafka.connect.MongoSinkConnector
+                            topics=shop.events
+                            collection=copy"""));
+
+            List<String> copied =
+                    copyThroughAKill(batch -> run(mongo, shop, "{insert: 'events', documents: " + batch + "}"), () -> {
+                        var cursor = (Map<?, ?>) run(mongo, shop, "{find: 'copy', batchSize: 1000000}")
+                                .get("cursor");
+                        return ((List<?>) cursor.get("firstBatch"))
+                                .stream()
+                                        .map(row -> record(((Map<?, ?>) row).get("n")))
+                                        .toList();
+                    });
+
+            assertThat(copied).doesNotHaveDuplicates();
+            assertThat(consume("shop.events")).hasSameSizeAs(written);
+        }
+    }
+
+    private static Map<?, ?> run(PluginLibrary mongo, Handle database, String json) throws Exception {
+        Handle document = mongo.type("org.bson.Document").call("parse", json);
+        return (Map<?, ?>) database.call("runCommand", document.value()).value();
+    }
+
+    @Test
+    void camelWritesAFile() throws Throwable {
+        install("camel-kafka-connector");
+        start(machine.write("out.properties", TestPlugins.STRINGS, """
+                connector.class=org.apache.camel.kafkaconnector.CamelSinkConnector
+                topics=events
+                camel.sink.url=file:out?fileName=copy&fileExist=Append"""));
+
+        copyThroughAKill(
+                batch -> produce(broker, batch),
+                () -> List.of(String.join("", machine.lines("out/copy")).split("(?<=})")));
+    }
+
+    private static String documented(String page, String regex) throws IOException {
+        return Pattern.compile(regex)
+                .matcher(Files.readString(Path.of("../../docs", page)))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    private Path install(String artifact) throws Exception {
+        String install = documented("compatibility.md", "(connectors --install \\S+:" + artifact + ":(.*\\\\\n)*.*)");
+        machine.start(install.replace("\\\n", "")).awaitExit(0);
+        return temp.resolve("plugins").toFile().listFiles()[0].toPath();
+    }
+
+    private void start(Path... connectors) throws IOException {
+        broker = machine.start(BROKER);
+        for (Path file : connectors) {
+            command(0, "connectors --apply " + file + " --connect " + broker.field("connect") + login);
+        }
+    }
+
+    /** Returns the records of the target when none is missing. */
+    private List<String> copyThroughAKill(ThrowingConsumer<List<String>> source, Callable<List<String>> target)
+            throws Throwable {
+        eventually(() -> {
+            source.accept(nextBatch());
+            assertThat(target.call()).hasSizeGreaterThan(40 * BATCH);
+        });
+        source.accept(nextBatch());
+        broker.kill();
+        broker = machine.start(BROKER);
+        source.accept(nextBatch());
+        eventually(() -> assertThat(new HashSet<>(target.call())).isEqualTo(new HashSet<>(written)));
+        assertThat(command(0, "connectors --list --connect " + broker.field("connect") + login))
+                .doesNotContain("FAILED");
+        return target.call();
+    }
+
+    private List<String> nextBatch() {
+        List<String> batch = IntStream.range(written.size(), written.size() + BATCH)
+                .mapToObj(RealPluginsIT::record)
+                .toList();
+        written.addAll(batch);
+        return batch;
+    }
+
+    private static String record(Object number) {
+        return "{\"n\":" + number + "}";
+    }
+
+    private void produce(Machine.Running to, List<String> batch) throws IOException {
+        command(
+                0,
+                "produce --topic events --lines " + Files.write(temp.resolve("batch"), batch) + " --bootstrap "
+                        + to.field("kafka") + login);
+    }
+
+    private List<String> consume(String topic) throws IOException {
+        return command(
+                        0,
+                        "consume --from-beginning -e --isolation-level read_committed --topic " + topic
+                                + " --bootstrap " + broker.field("kafka"))
+                .lines()
+                .filter(line -> line.startsWith("{"))
+                .toList();
+    }
+}
