@@ -6,6 +6,7 @@ import io.splashdam.connect.plugin.PluginErrors;
 import io.splashdam.connect.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.StopSignal;
 import java.io.PrintStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,16 +42,30 @@ final class Deployment {
         wanted.forEach((name, config) ->
                 steps.put(new Before(name, connectors.config(name), connectors.status(name)), config));
         List<Outcome> outcomes = new ArrayList<>();
+        var signal =
+                new StopSignal(() -> err.println("stopping after this step; a second signal leaves it unfinished"));
         try {
             steps.forEach(this::validate);
-            steps.forEach((before, config) -> outcomes.add(new Outcome(
-                    before.name,
-                    apply(before, config),
-                    connectors.status(before.name).state())));
+            requireNo(signal);
+            steps.forEach((before, config) -> {
+                outcomes.add(new Outcome(
+                        before.name,
+                        apply(before, config),
+                        connectors.status(before.name).state()));
+                requireNo(signal);
+            });
         } catch (CommandFailure e) {
             throw new CommandFailure(e.exitCode(), secrets.hide(e.line() + " (" + setBack() + ")"), "");
+        } finally {
+            signal.close();
         }
         return outcomes;
+    }
+
+    private static void requireNo(StopSignal signal) {
+        if (signal.isRequested()) {
+            throw new CommandFailure(ExitCode.FAILED, "interrupted", "");
+        }
     }
 
     private void validate(Before before, Map<String, String> config) {
@@ -100,9 +115,9 @@ final class Deployment {
         if (before.config.isEmpty() || !isActive) {
             connectors.put(before.name, config);
         } else {
-            // Otherwise the states of the old tasks would pass for those of the new ones.
-            connectors.stop(before.name);
             try {
+                // Otherwise the states of the old tasks would pass for those of the new ones.
+                connectors.stop(before.name);
                 connectors.put(before.name, config);
             } finally {
                 connectors.request(before.name, "resume");

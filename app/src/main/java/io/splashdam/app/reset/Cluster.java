@@ -163,6 +163,14 @@ final class Cluster implements AutoCloseable {
         }
     }
 
+    /** Returns the keys in all partitions of a compacted topic. */
+    List<String> keys(String topic) {
+        return IntStream.range(0, logClient.partitionCount(topic))
+                .boxed()
+                .flatMap(partition -> CompactedTopic.read(logClient, topic, partition).keySet().stream())
+                .toList();
+    }
+
     /** Writes tombstones for the selected keys of a compacted topic. */
     void deleteKeys(String topic, Predicate<String> isSelected) {
         write(

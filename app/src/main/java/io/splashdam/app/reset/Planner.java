@@ -59,6 +59,7 @@ final class Planner {
                         "other machines delete theirs at the next start");
             } else if (stage.kind() == Stage.Kind.SOURCE) {
                 step("read again", stage, "into " + String.join(", ", stage.writes()));
+                Optional.ofNullable(stage.plugin()).ifPresent(this::noteUndeclaredTopics);
             } else {
                 describeSink(stage);
             }
@@ -212,6 +213,20 @@ final class Planner {
             }
         }
         return offsets;
+    }
+
+    /** Kafka Connect records in its status topic which topics a connector has written (KIP-558). */
+    private void noteUndeclaredTopics(PluginDefinition source) {
+        String status = PluginDefinition.groupOfWorkers(source.pipeline()) + "-status";
+        Set<String> keys = topics.contains(status) ? Set.copyOf(cluster.keys(status)) : Set.of();
+        for (String topic : topics) {
+            if (keys.contains("status-topic-" + topic + ":connector-" + source.connector())
+                    && !scope.emptied().contains(topic)) {
+                plan.notes()
+                        .add(source + " has also written topic " + topic
+                                + ", which keeps its records and may get them twice; add it to " + source + ".writes");
+            }
+        }
     }
 
     private void describeSink(Stage sink) {

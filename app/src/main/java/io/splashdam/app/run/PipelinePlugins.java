@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 final class PipelinePlugins implements AutoCloseable {
     private @Nullable ConnectWorker worker;
     private CompletableFuture<String> address = CompletableFuture.completedFuture("");
-    private @Nullable CompletableFuture<Boolean> drained;
     private Runnable stopPushing = () -> {};
 
     /** Begins to load and validate the plugins. Returns a test for the end of that. */
@@ -52,15 +51,9 @@ final class PipelinePlugins implements AutoCloseable {
         return worker.start()::isDone;
     }
 
-    /** Returns true if the sinks have committed what their topics had at the first call. Does not block. */
-    boolean isDrained() {
-        if (worker == null) {
-            return true;
-        }
-        if (drained == null || !drained.getNow(true)) {
-            drained = worker.isDrained();
-        }
-        return drained.getNow(false);
+    /** Returns a test for whether the sinks have committed what their topics have now. */
+    BooleanSupplier drain() {
+        return worker == null ? () -> true : worker.drain()::isDone;
     }
 
     @Override

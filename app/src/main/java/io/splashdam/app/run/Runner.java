@@ -9,6 +9,7 @@ import io.splashdam.broker.local.LocalException;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.PipelineEnd;
 import io.splashdam.connect.pipeline.PipelineParts;
+import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.streams.DroppedRecords;
@@ -197,7 +198,8 @@ final class Runner {
                 if (await(pipeline, pipeline.loadTables(isEnding)::advance)) {
                     pipeline.release();
                     if (await(pipeline, plugins.start(pipeline.connectors()))) {
-                        follow(pipeline, plugins, progress);
+                        follow(pipeline, plugins, progress, closesWindows);
+                        followDeadLetters(pipeline, plugins, progress);
                     }
                 }
             }
@@ -228,14 +230,24 @@ final class Runner {
         return false;
     }
 
-    private void follow(Pipeline pipeline, PipelinePlugins plugins, ConnectorProgress progress)
+    /** Plugins are drained last, but their dead letters can be the input of any other part. */
+    private void followDeadLetters(Pipeline pipeline, PipelinePlugins plugins, ConnectorProgress progress)
             throws InterruptedException {
-        try (@Nullable PipelineEnd end = isEnding ? pipeline.end(closesWindows) : null) {
+        for (PluginDefinition plugin : definition.parts().plugins()) {
+            if (plugin.deadLetterTopic() != null && keepsRunning(pipeline, 0)) {
+                follow(pipeline, plugins, progress, false);
+            }
+        }
+    }
+
+    private void follow(Pipeline pipeline, PipelinePlugins plugins, ConnectorProgress progress, boolean isClosing)
+            throws InterruptedException {
+        try (@Nullable PipelineEnd end = isEnding ? pipeline.end(isClosing) : null) {
             while (keepsRunning(pipeline, end == null ? CHECK_MS : END_CHECK_MS) && (end == null || !end.advance())) {
                 print(progress.line(pipeline.status(), System.nanoTime()));
             }
-            while (end != null && !plugins.isDrained() && keepsRunning(pipeline, CHECK_MS)) {
-                // Sinks of Kafka Connect commit at their own intervals.
+            if (end != null && keepsRunning(pipeline, 0)) {
+                await(pipeline, plugins.drain());
             }
         } catch (IllegalStateException e) {
             // An application that fails while it closes its windows has the better message.

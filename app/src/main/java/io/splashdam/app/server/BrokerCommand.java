@@ -182,12 +182,13 @@ public final class BrokerCommand implements Callable<Integer> {
     /** The worker stops before the broker, while it can still commit. Only its settings and its port can end the broker. */
     private void runWorker(
             WorkerSettings settings, WorkerPlace place, Broker broker, CompletableFuture<Object> stopped) {
-        while (!stopped.isDone()) {
+        for (boolean isFirst = true; !stopped.isDone(); isFirst = false) {
             try (var running = new ConnectWorker(settings, place, List.of())) {
                 running.shown().showOn(broker.site());
                 running.serve(terminal.out(), stopped);
             } catch (CommandFailure e) {
-                if (e.exitCode() != ExitCode.FAILED) {
+                // Later, a worker that has not stopped in time may still hold the port.
+                if (isFirst && e.exitCode() != ExitCode.FAILED) {
                     throw e;
                 }
                 terminal.err().println("warning: " + e.line() + ". It starts again in " + WORKER_RESTART_S + " s");

@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslClientProvider;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +41,7 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
     private final ExecutorService host = Executors.newSingleThreadExecutor(this::thread);
     private final PluginWorker worker =
             ServiceLoader.load(PluginWorker.class, loader).findFirst().orElseThrow();
-    private final ProcessGuard guard = new ProcessGuard(loader, secrets);
+    private final ProcessGuard guard = new ProcessGuard(secrets);
     private final PluginWorker.Context context;
 
     /** @param declared the connectors of a pipeline; the failure of one of them is a {@link #failure} of the worker */
@@ -52,6 +53,8 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
 
     private static synchronized ClassLoader jars() {
         if (jars == null) {
+            // Java keeps the first provider of this name, which must not be that of the worker's clients.
+            OAuthBearerSaslClientProvider.initialize();
             jars = OptionalJars.WORKER.loader();
         }
         return jars;
@@ -77,9 +80,12 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
         });
     }
 
-    /** Begins {@link PluginWorker#isDrained}. */
-    public CompletableFuture<Boolean> isDrained() {
-        return call(worker::isDrained);
+    /** Begins {@link PluginWorker#drain}. */
+    public CompletableFuture<Boolean> drain() {
+        return call(() -> {
+            worker.drain();
+            return true;
+        });
     }
 
     /**
@@ -127,7 +133,7 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
 
     @Override
     public void onConnectorFailure(String connector, Throwable cause) {
-        String text = secrets.hide(PluginErrors.of(cause));
+        String text = PluginErrors.of(secrets.hide(cause));
         log.debug("Connector {} has failed", connector, cause);
         context.declared().stream()
                 .filter(each -> each.connector().equals(connector))
@@ -162,7 +168,7 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
                         "choose another address");
             }
         }
-        return new CommandFailure(ExitCode.FAILED, "Kafka Connect: " + secrets.hide(PluginErrors.of(thrown)), "");
+        return new CommandFailure(ExitCode.FAILED, "Kafka Connect: " + PluginErrors.of(secrets.hide(thrown)), "");
     }
 
     /** Commits and stops the connectors. Leaves behind what has not stopped after 20 seconds. */

@@ -13,10 +13,8 @@ final class ProcessGuard implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ProcessGuard.class);
 
     private final Thread hook = new Thread(this::onExit, "connect-exit");
-    private final ClassLoader worker;
 
-    ProcessGuard(ClassLoader worker, Secrets secrets) {
-        this.worker = worker;
+    ProcessGuard(Secrets secrets) {
 
         Runtime.getRuntime().addShutdownHook(hook);
         // The filter stays, because a plugin that does not stop may go on logging.
@@ -48,24 +46,21 @@ final class ProcessGuard implements AutoCloseable {
     /** Ends the process like a kill, which all parts recover from. The plugin's own exit code could mean success. */
     private void onExit() {
         Thread.getAllStackTraces().forEach((thread, frames) -> {
-            boolean isExiting = Stream.of(frames)
-                    .anyMatch(frame -> frame.getClassName().equals("java.lang.Runtime")
-                            && frame.getMethodName().equals("exit"));
-            if (isExiting && isOfWorker(thread.getContextClassLoader())) {
+            StackTraceElement caller = Stream.of(frames)
+                    .dropWhile(frame -> !(frame.getClassName().equals("java.lang.Runtime")
+                            && frame.getMethodName().equals("exit")))
+                    .filter(frame -> frame.getModuleName() == null)
+                    .findFirst()
+                    .orElse(null);
+            // Unlike ours, the class loaders of plugins have no names.
+            if (caller != null && caller.getClassLoaderName() == null) {
                 log.error(
                         "A plugin has ended the process with System.exit, at {} in thread {}. No committed record is lost. Correct the plugin, remove it from the directory of plugins, or run it apart with `splashdam connect`",
-                        Stream.of(frames)
-                                .filter(frame -> frame.getModuleName() == null)
-                                .findFirst()
-                                .orElse(frames[0]),
+                        caller,
                         thread.getName());
                 Runtime.getRuntime().halt(ExitCode.FAILED.number());
             }
         });
-    }
-
-    private boolean isOfWorker(@Nullable ClassLoader loader) {
-        return loader != null && (loader == worker || isOfWorker(loader.getParent()));
     }
 
     @Override

@@ -22,6 +22,11 @@ public record PluginDefinition(
     public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final String WRITES = "writes";
     private static final String REGEX = "topics.regex";
+    private static final String GROUP = "consumer.override.group.id";
+
+    /** Only the worker replaces placeholders. */
+    private static final List<String> READ_BY_PIPELINE =
+            List.of(WRITES, "topics", REGEX, GROUP, DEAD_LETTER_TOPIC, "offsets.storage.topic");
 
     /**
      * Reads the keys behind {@code source.NAME.} or {@code sink.NAME.}.
@@ -29,6 +34,12 @@ public record PluginDefinition(
      * @throws IllegalArgumentException with a message that begins with the invalid key
      */
     public static PluginDefinition parse(String pipeline, String name, boolean isSource, Map<String, String> keys) {
+        for (String key : READ_BY_PIPELINE) {
+            if (keys.getOrDefault(key, "").contains("${")) {
+                throw new IllegalArgumentException(
+                        key + " cannot have a placeholder; give its value, in the file or with --set");
+            }
+        }
         Map<String, String> config = new TreeMap<>(keys);
         if (config.put("name", pipeline + "-" + name) != null) {
             throw new IllegalArgumentException(
@@ -67,7 +78,7 @@ public record PluginDefinition(
 
     /** Returns the group with the offsets of a sink. */
     public static String groupOfSink(Map<String, String> config) {
-        return config.getOrDefault("consumer.override.group.id", "connect-" + config.get("name"));
+        return config.getOrDefault(GROUP, "connect-" + config.get("name"));
     }
 
     /** Returns the group of a pipeline's workers, with which the names of their topics begin. */

@@ -42,9 +42,13 @@ public final class PluginErrors {
 
     /** Explains a failure by its outermost and its innermost cause. */
     public static String of(Throwable failure) {
+        return of(trace(failure));
+    }
+
+    static String trace(Throwable failure) {
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));
-        return of(trace.toString());
+        return trace.toString();
     }
 
     /** Explains a message or a stack trace. */

@@ -46,8 +46,8 @@ public interface PluginWorker {
     /** Stores the declared connectors and joins the other workers. Returns when requests are served. */
     void start() throws Exception;
 
-    /** Returns true if the declared sinks have committed all records that their topics have now. */
-    boolean isDrained() throws Exception;
+    /** Blocks until the declared sinks have committed all records that their topics have now. */
+    void drain() throws Exception;
 
     /** Commits, and stops whatever has been started. */
     void stop();

@@ -3,8 +3,10 @@ package io.splashdam.connect.plugin;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Collects the secrets in settings, and removes them from texts, because plugins quote settings in errors. Thread-safe. */
 public final class Secrets {
@@ -15,8 +17,8 @@ public final class Secrets {
             "(?i).*(password|passphrase|pwd|secret|token|credentials?|(api|access|secret|private|account|keystore)[._-]?key|user\\.info|jaas\\.config)");
 
     /** A password in a URL, a connection string or a JAAS entry. */
-    private static final Pattern INSIDE =
-            Pattern.compile("(?i)://[^/:@\\s]*:([^/\\s]+)@|(?:password|pwd|secret|token)=[\"']?([^\"'&;\\s]+)");
+    private static final Pattern INSIDE = Pattern.compile(
+            "(?i)://[^/:@\\s]*:([^/\\s]+)@|(?:password|pwd|secret|token|(?:api|access|account)_?key) *= *(?:\"([^\"]+)\"|'([^']+)'|([^\"'&;\\s]+))");
 
     private final Set<String> values = new LinkedHashSet<>();
 
@@ -28,7 +30,10 @@ public final class Secrets {
             }
             INSIDE.matcher(String.valueOf(value))
                     .results()
-                    .forEach(found -> add(found.group(found.group(1) != null ? 1 : 2)));
+                    .flatMap(found ->
+                            IntStream.rangeClosed(1, found.groupCount()).mapToObj(found::group))
+                    .filter(Objects::nonNull)
+                    .forEach(this::add);
         });
         return this;
     }
@@ -42,6 +47,11 @@ public final class Secrets {
                 values.remove(values.iterator().next());
             }
         }
+    }
+
+    /** Returns the stack trace without secrets. They cannot be recognized any more after it has been shortened. */
+    public String hide(Throwable failure) {
+        return hide(PluginErrors.trace(failure));
     }
 
     /** Replaces each secret that is not part of a longer word. */

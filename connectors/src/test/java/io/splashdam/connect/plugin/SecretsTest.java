@@ -17,11 +17,20 @@ class SecretsTest {
                 "camel.kamelet.s3.secretKey | s3.c*ret",
                 "connection.uri | mongodb://me:s3.c*ret@db/shop",
                 "connection.url | jdbc:postgresql://db/shop?password=s3.c*ret&ssl=true",
+                "connection.string | AccountName=me;AccountKey=s3.c*ret;",
                 "sasl.jaas.config | Module required password=\"s3.c*ret\";"
             })
     void hides(String key, String value) {
         assertThat(new Secrets().add(Map.of(key, value)).hide("Cannot use 's3.c*ret' at db"))
                 .isEqualTo("Cannot use '[hidden]' at db");
+    }
+
+    @Test
+    void hidesAQuotedSecretCompletelyBeforeAnErrorIsShortened() {
+        Secrets secrets = new Secrets().add(Map.of("url", "host=db password = 'one;  two.'"));
+
+        assertThat(PluginErrors.of(secrets.hide(new IllegalStateException("Cannot use one;  two."))))
+                .isEqualTo("Cannot use [hidden]");
     }
 
     @Test

@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.runtime.TargetState;
 import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigInfo;
@@ -28,6 +31,9 @@ import org.slf4j.LoggerFactory;
  */
 final class DeclaredConnectors implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DeclaredConnectors.class);
+
+    /** As in the REST API. */
+    private static final long VALIDATION_TIMEOUT_S = 90;
 
     private final List<PluginDefinition> declared;
     private final Herder herder;
@@ -76,13 +82,16 @@ final class DeclaredConnectors implements AutoCloseable {
         herder.validateConnectorConfig(new HashMap<>(connector.config()), result, false);
         Map<String, List<String>> errors = new HashMap<>();
         try {
-            result.get().configs().stream()
+            result.get(VALIDATION_TIMEOUT_S, TimeUnit.SECONDS).configs().stream()
                     .map(ConfigInfo::configValue)
                     .filter(Objects::nonNull)
                     .forEach(value -> errors.computeIfAbsent(value.name(), any -> new ArrayList<>())
                             .addAll(value.errors()));
         } catch (ExecutionException e) {
             return PluginErrors.of(e);
+        } catch (TimeoutException e) {
+            throw new ConnectException(connector + " has not checked its settings within " + VALIDATION_TIMEOUT_S
+                    + " s; check that its system responds");
         }
         PluginErrors.typos(connector.config().keySet(), errors.keySet())
                 .forEach(typo -> log.warn("{}: {}", connector, typo));

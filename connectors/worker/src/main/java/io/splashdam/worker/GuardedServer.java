@@ -39,13 +39,14 @@ final class GuardedServer extends ConnectRestServer {
                 log.warn(
                         "Whoever reaches {} can run code in this process without a login; run `splashdam secure`, listen on 127.0.0.1, or restrict access with a firewall",
                         listener);
-            } else if (!listener.toLowerCase(Locale.ROOT).startsWith("https")) {
+            } else if (!isTls(listener)) {
                 throw new ConfigException(
                         "listeners",
                         listener,
                         "passwords would cross the network in plain text; listen on 127.0.0.1, or use https:// and set listeners.https.ssl.*");
             }
         }
+        requireKeyStore();
         String protocol = worker.getString(DistributedConfig.CONNECT_PROTOCOL_CONFIG);
         if (administrators.isSecured() && !protocol.equalsIgnoreCase("sessioned")) {
             throw new ConfigException(
@@ -59,6 +60,20 @@ final class GuardedServer extends ConnectRestServer {
                 new HttpGuard(administrators, "ALTER on the cluster", loopbackName),
                 List.of(config.allowedOrigins().split(" *, *")));
         additions.add(guard);
+    }
+
+    /** Jetty would start without a certificate, and fail each handshake. It cannot read the PEM files of a node. */
+    private void requireKeyStore() {
+        Map<String, Object> tls = config.valuesWithPrefixAllOrNothing("listeners.https.");
+        boolean isUsable = tls.get("ssl.keystore.location") != null && !"PEM".equals(tls.get("ssl.keystore.type"));
+        if (!isUsable && config.listeners().stream().anyMatch(GuardedServer::isTls)) {
+            throw new ConfigException(
+                    "https requires a key store of the type PKCS12 or JKS; set listeners.https.ssl.keystore.location and its password");
+        }
+    }
+
+    private static boolean isTls(String listener) {
+        return listener.toLowerCase(Locale.ROOT).startsWith("https");
     }
 
     private static boolean isLoopback(String listener) {

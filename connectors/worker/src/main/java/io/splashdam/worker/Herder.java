@@ -1,5 +1,6 @@
 package io.splashdam.worker;
 
+import io.splashdam.connect.plugin.PluginErrors;
 import io.splashdam.connect.plugin.PluginWorker;
 import io.splashdam.connect.plugin.Secrets;
 import java.io.PrintStream;
@@ -19,7 +20,10 @@ import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
 import org.apache.kafka.connect.runtime.rest.RestClient;
+import org.apache.kafka.connect.runtime.rest.entities.ConfigInfo;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigInfos;
+import org.apache.kafka.connect.runtime.rest.entities.ConfigValueInfo;
+import org.apache.kafka.connect.runtime.rest.errors.BadRequestException;
 import org.apache.kafka.connect.storage.ClusterConfigState;
 import org.apache.kafka.connect.storage.ConfigBackingStore;
 import org.apache.kafka.connect.storage.Converter;
@@ -129,7 +133,46 @@ final class Herder extends DistributedHerder {
             callback.onCompletion(e, null);
             return;
         }
-        super.validateConnectorConfig(config, callback, isLogged);
+        super.validateConnectorConfig(
+                config,
+                callback.chainStaging((failure, result) -> {
+                    if (failure == null) {
+                        callback.onCompletion(null, withoutSecrets(result));
+                    } else {
+                        String trace = context.secrets().hide(failure);
+                        callback.onCompletion(
+                                trace.equals(Utils.stackTrace(failure))
+                                        ? failure
+                                        : new BadRequestException(PluginErrors.of(trace)),
+                                null);
+                    }
+                }),
+                isLogged);
+    }
+
+    /** A validation quotes the values of placeholders, which only the worker can recognize. */
+    private ConfigInfos withoutSecrets(ConfigInfos validation) {
+        return new ConfigInfos(
+                validation.name(),
+                validation.errorCount(),
+                validation.groups(),
+                validation.configs().stream()
+                        .map(each -> each.configValue() == null
+                                ? each
+                                : new ConfigInfo(each.configKey(), withoutSecrets(each.configValue())))
+                        .toList());
+    }
+
+    private ConfigValueInfo withoutSecrets(ConfigValueInfo setting) {
+        Secrets secrets = context.secrets();
+        return new ConfigValueInfo(
+                setting.name(),
+                setting.value() == null ? null : secrets.hide(setting.value()),
+                setting.recommendedValues(),
+                setting.errors().stream()
+                        .map(error -> secrets.hide(String.valueOf(error)))
+                        .toList(),
+                setting.visible());
     }
 
     @Override
@@ -150,7 +193,7 @@ final class Herder extends DistributedHerder {
         return new Throwable() {
             @Override
             public void printStackTrace(PrintStream out) {
-                out.print(context.secrets().hide(Utils.stackTrace(cause)));
+                out.print(context.secrets().hide(cause));
             }
         };
     }

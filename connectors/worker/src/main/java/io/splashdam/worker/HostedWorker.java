@@ -33,6 +33,7 @@ public final class HostedWorker implements PluginWorker {
         // Many plugins use java.util.logging, whose own output would bypass the filter for secrets.
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
+        OAuthClients.install();
         Exit.setExitProcedure((status, message) -> {
             var failure = new ConnectException("it has given up; the log has the cause");
             context.listener().onFailure(failure);
@@ -87,8 +88,8 @@ public final class HostedWorker implements PluginWorker {
     }
 
     @Override
-    public boolean isDrained() throws ExecutionException, InterruptedException {
-        return Objects.requireNonNull(parts).monitor.isDrained();
+    public void drain() throws ExecutionException, InterruptedException {
+        Objects.requireNonNull(parts).monitor.drain();
     }
 
     @Override

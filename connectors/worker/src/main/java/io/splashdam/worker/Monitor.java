@@ -23,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.ThreadUtils;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.runtime.TargetState;
 import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.rest.entities.ConnectorStateInfo;
 import org.apache.kafka.connect.runtime.rest.entities.ConnectorStateInfo.AbstractState;
@@ -38,6 +40,8 @@ import org.slf4j.LoggerFactory;
 final class Monitor implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Monitor.class);
     private static final long INTERVAL_MS = 2_000;
+    private static final long DRAIN_CHECK_MS = 200;
+    private static final int DRAIN_CHECKS_PER_WARNING = 300;
     private static final int MAX_SHOWN_PARTITIONS = 3;
 
     private final Herder herder;
@@ -73,13 +77,25 @@ final class Monitor implements AutoCloseable {
         return lags;
     }
 
-    boolean isDrained() throws ExecutionException, InterruptedException {
+    void drain() throws ExecutionException, InterruptedException {
         for (PluginDefinition sink : context.declared()) {
-            if (sinks.measure(sink.config()).values().stream().anyMatch(each -> each.next() < each.end())) {
-                return false;
+            // Records that arrive later do not delay the end.
+            var first = sinks.measure(sink.config());
+            for (int checks = 1; sinks.isBehind(sink.config(), first); checks++) {
+                TargetState state = herder.configs().targetState(sink.connector());
+                if (state == TargetState.PAUSED || state == TargetState.STOPPED) {
+                    throw new ConnectException(sink + " is " + state
+                            + " and has records left; run without --exit-at-end, and continue it with `splashdam connectors --resume "
+                            + sink.connector() + "`");
+                }
+                if (checks % DRAIN_CHECKS_PER_WARNING == 0) {
+                    log.warn(
+                            "The end waits for {} to commit its records. If the plugin commits only full files or batches, set its time limit for them",
+                            sink);
+                }
+                Thread.sleep(DRAIN_CHECK_MS);
             }
         }
-        return true;
     }
 
     private static boolean isSource(ConnectorStateInfo status) {

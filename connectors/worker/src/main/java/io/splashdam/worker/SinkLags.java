@@ -78,6 +78,15 @@ final class SinkLags implements AutoCloseable {
         return positions;
     }
 
+    /** Returns true if a sink has not committed all records that existed at an earlier measurement. */
+    boolean isBehind(Map<String, String> sink, Map<TopicPartition, Position> earlier)
+            throws ExecutionException, InterruptedException {
+        return measure(sink).entrySet().stream().anyMatch(now -> {
+            Position then = earlier.get(now.getKey());
+            return then != null && now.getValue().next < Math.min(then.end, now.getValue().end);
+        });
+    }
+
     /** Sinks commit the offset after a record, so the markers of transactions and aborted records would count for ever. */
     private void skipToRecords(Map<TopicPartition, Position> positions) {
         Map<TopicPartition, Position> behind = new HashMap<>(positions);

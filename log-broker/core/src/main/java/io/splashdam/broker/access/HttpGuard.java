@@ -68,7 +68,8 @@ public record HttpGuard(
                 || IpLiteral.parse(name) != null;
     }
 
-    private static HttpUsers.@Nullable Login login(@Nullable String header) {
+    /** Returns the login in the header {@code Authorization}, or null. */
+    public static HttpUsers.@Nullable Login login(@Nullable String header) {
         if (header == null || !header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
             return null;
         }

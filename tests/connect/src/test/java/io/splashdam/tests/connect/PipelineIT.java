@@ -4,10 +4,12 @@ import static io.splashdam.tests.connect.Machine.command;
 import static io.splashdam.tests.connect.Machine.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.server.SecuredBroker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +37,11 @@ class PipelineIT extends WithPlugins {
         eventually(() -> assertThat(http("GET", console + "/api/connectors").body())
                 .contains("\"id\":\"p:in\"", "\"id\":\"p:out\""));
         first.stop();
+        assertThat(command(
+                        0,
+                        "reset " + file + " --reread-sources --set source.in.writes=other --embedded "
+                                + machine.directory.resolve("data")))
+                .contains("source.in has also written topic numbers");
 
         assertThat(command(
                         0,
@@ -67,6 +74,78 @@ class PipelineIT extends WithPlugins {
     }
 
     @Test
+    @Tag("soak")
+    void theEndIncludesTheDeadLettersOfAPlugin() throws Exception {
+        machine.write(
+                "p.properties",
+                keys("source.own.", "type=file", "path=input", "topic=text"),
+                SINK,
+                keys(
+                        "sink.strict.",
+                        TestPlugins.SINK,
+                        "topics=text",
+                        "file=json",
+                        "errors.tolerance=all",
+                        "errors.deadletterqueue.topic.name=numbers"),
+                "connect.offset.flush.interval.ms=100");
+        machine.write("input", "a", "b");
+        Path lock = machine.write("lines.locked");
+        var run = machine.start(RUN + " --exit-at-end");
+        String connectors = "connectors --connect " + run.field("connect");
+        eventually(() -> assertThat(command(0, connectors + " --list")).contains("text-0="));
+
+        Files.delete(lock);
+
+        run.awaitExit(0);
+        assertThat(machine.lines("lines")).containsExactly("a", "b");
+    }
+
+    @Test
+    @Tag("soak")
+    void theEndDoesNotWaitForAPausedSink() throws Exception {
+        machine.write("p.properties", keys("source.own.", "type=file", "path=input", "topic=numbers"), SINK);
+        machine.write("input");
+        var first = machine.start(RUN);
+        command(0, "connectors --pause p-out --connect " + first.field("connect"));
+        first.stop();
+        machine.write("input", "a");
+
+        assertThat(machine.start(RUN + " --exit-at-end").awaitExit(1))
+                .contains("sink.out is PAUSED and has records left");
+    }
+
+    @Test
+    @Tag("soak")
+    void bothCopiesOfTheClientsLogInWithATokenOfOAuth() throws Exception {
+        try (var broker = new SecuredBroker(machine.directory).start("SASL_PLAINTEXT")) {
+            String token = "file:" + Files.writeString(broker.file("token"), broker.token());
+            String oauth = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLogin";
+            machine.environment.merge(
+                    "SPLASHDAM_JAVA_OPTS",
+                    " -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + token,
+                    String::concat);
+            machine.write(
+                    "p.properties",
+                    SOURCE,
+                    SINK,
+                    "connect.rest.login.required=false",
+                    "security.protocol=SASL_PLAINTEXT",
+                    keys(
+                            "sasl.",
+                            "mechanism=OAUTHBEARER",
+                            "jaas.config=" + oauth + "Module required;",
+                            "login.callback.handler.class=" + oauth + "CallbackHandler",
+                            "oauthbearer.token.endpoint.url=" + token));
+
+            var run = machine.start("run p.properties --bootstrap " + broker.bootstrap());
+
+            run.field("connect");
+            copy(20);
+            run.stop();
+        }
+    }
+
+    @Test
     void nothingStartsIfAPluginIsMissing() throws Exception {
         machine.write("p.properties", SOURCE, SINK);
 
@@ -81,6 +160,7 @@ class PipelineIT extends WithPlugins {
         "--exit-at-end, source.in: a source of Kafka Connect has no end",
         "--set source.in.writes=, source.in.writes is missing",
         "--set sink.out.file=${env:NOT_SET}, the environment variable NOT_SET is not set",
+        "--set sink.out.topics=${file:f:k}, sink.out.topics cannot have a placeholder",
         "--set connect.group.id=g, the pipeline determines this setting"
     })
     void refuses(String option, String message) throws IOException {

@@ -12,9 +12,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.connector.Task;
@@ -154,7 +156,16 @@ public final class TestPlugins {
 
         @Override
         public ConfigDef config() {
-            return new ConfigDef();
+            return new ConfigDef().define("file", ConfigDef.Type.STRING, ConfigDef.Importance.HIGH, "");
+        }
+
+        @Override
+        public Config validate(Map<String, String> given) {
+            Config result = super.validate(given);
+            if (given.containsKey("login.token")) {
+                result.configValues().get(0).addErrorMessage("No access with " + given.get("login.token"));
+            }
+            return result;
         }
 
         @Override
@@ -172,6 +183,10 @@ public final class TestPlugins {
         @Override
         public void start(Map<String, String> settings) {
             file = Path.of(settings.get("file"));
+            while (Files.exists(Path.of(file + ".locked"))) {
+                LoggerFactory.getLogger(LinesTask.class).warn("Waiting for the lock");
+                LockSupport.parkNanos(100_000_000);
+            }
             if (settings.containsKey("password")) {
                 var refused = new IllegalStateException("Connection for " + settings.get("password") + " refused");
                 LoggerFactory.getLogger(LinesTask.class).error("Cannot log in", refused);
@@ -183,6 +198,8 @@ public final class TestPlugins {
         public void put(Collection<SinkRecord> records) {
             try {
                 if (!records.isEmpty() && Files.deleteIfExists(Path.of("exit"))) {
+                    // Nothing but the stack shows that this thread works for a plugin.
+                    Thread.currentThread().setContextClassLoader(null);
                     System.exit(0);
                 }
                 for (SinkRecord record : records) {

@@ -5,6 +5,8 @@ import static io.splashdam.tests.connect.Machine.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses {@code broker --connect} and {@code connectors}. Each test has several steps, because a start takes seconds. */
@@ -47,6 +50,7 @@ class WorkerInBrokerIT extends WithPlugins {
         assertThat(command(2, apply + sink("tasks.max=many")))
                 .hasLineCount(1)
                 .contains("connector out: tasks.max=many");
+        assertThat(command(2, apply + sink("login.token=${env:SECRET}"))).contains("No access with [hidden]");
         assertThat(command(1, apply + sink("password=${env:SECRET}")))
                 .hasLineCount(1)
                 .contains("connector out: Connection for [hidden] refused; check that");
@@ -79,7 +83,9 @@ class WorkerInBrokerIT extends WithPlugins {
         assertThat(http("GET", broker.field("connect") + "/connectors", "Origin", "http://evil.example")
                         .statusCode())
                 .isEqualTo(403);
-        assertThat(broker.stop()).contains("Connection for [hidden] refused").doesNotContain("hunter2");
+        assertThat(broker.stop())
+                .contains("Connection for [hidden] refused")
+                .doesNotContain("hunter2", "GROUP_ID_NOT_FOUND");
     }
 
     @Test
@@ -140,5 +146,32 @@ class WorkerInBrokerIT extends WithPlugins {
             assertThat(http("POST", url + "/connectors/in/tasks").body()).contains("missing required signature");
         }
         copy(20);
+        assertThat(broker.output())
+                .contains("event=connect.requested method=PUT path=/connectors/in/config principal=User:admin");
+    }
+
+    @Test
+    @Tag("soak")
+    void httpsRequiresAKeyStore() throws Exception {
+        assertThat(machine.start(BROKER.replace("--connect 127", "--connect https://127"))
+                        .awaitExit(2))
+                .contains("https requires a key store");
+    }
+
+    @Test
+    @Tag("soak")
+    void aSignalSetsBackWhatHasBeenApplied() throws Exception {
+        var broker = machine.start(BROKER);
+        String connectors = "connectors --connect " + broker.field("connect");
+        Path lock = machine.write("lines.locked");
+        var apply = machine.start(connectors + " --apply " + source() + " " + sink());
+        eventually(() -> assertThat(broker.output()).contains("Waiting for the lock"));
+
+        apply.process().destroy();
+        eventually(() -> assertThat(apply.output()).contains("stopping"));
+        Files.delete(lock);
+
+        assertThat(apply.awaitExit(1)).contains("interrupted (the settings are as before)");
+        assertThat(command(0, connectors + " --list -o json")).isEqualToIgnoringNewLines("[]");
     }
 }
