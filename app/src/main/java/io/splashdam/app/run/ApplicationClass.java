@@ -46,7 +46,8 @@ final class ApplicationClass {
 
     /** Adds jars and directories to the class path of this thread and of the threads that it starts. */
     static ClassLoader use(List<Path> classpath) {
-        URLClassLoader loader = new URLClassLoader(urls(classpath), ApplicationClass.class.getClassLoader());
+        URLClassLoader loader =
+                new URLClassLoader("application", urls(classpath), ApplicationClass.class.getClassLoader());
         Thread.currentThread().setContextClassLoader(loader);
         return loader;
     }

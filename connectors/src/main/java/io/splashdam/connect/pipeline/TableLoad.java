@@ -8,6 +8,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -41,6 +42,7 @@ public final class TableLoad {
     private final List<ConnectorDefinition> others;
     private final Set<String> globals = new HashSet<>();
     private final Set<String> tables = new HashSet<>();
+    private final Set<String> joinedWithStreams = new HashSet<>();
     private boolean isCopied;
     private long lowestLag = Long.MAX_VALUE;
     private long progressNs;
@@ -51,7 +53,7 @@ public final class TableLoad {
         this.isEnding = isEnding;
         parts.applications().forEach(each -> addTables(each.topology()));
         parts.plugins().stream()
-                .filter(each -> each.isSource() && each.topics().stream().anyMatch(tables::contains))
+                .filter(each -> each.isSource() && each.topics().stream().anyMatch(joinedWithStreams::contains))
                 .forEach(each -> log.warn(
                         "{} does not say when it has filled its tables, so a stream that is joined with them misses the rows that it has not copied yet",
                         each));
@@ -75,9 +77,15 @@ public final class TableLoad {
     private void addTables(ProcessorTopology topology) {
         topology.globals().forEach(part -> globals.addAll(part.sources().get(0).topics()));
         tables.addAll(globals);
+        joinedWithStreams.addAll(globals);
         for (SubTopology part : topology.subTopologies()) {
             List<SourceNode> ofTables =
                     part.sources().stream().filter(part::isReadAsTable).toList();
+            if (part.nodes().stream()
+                    .anyMatch(node -> node instanceof ProcessorNode join
+                            && join.operator().joinsWithTable())) {
+                ofTables.forEach(source -> joinedWithStreams.addAll(source.topics()));
+            }
             if (ofTables.size() < part.sources().size()) {
                 ofTables.forEach(source -> tables.addAll(source.topics()));
             }

@@ -91,6 +91,11 @@ public record PluginDefinition(
         return config.getOrDefault(CLASS, "").replaceAll(".*[.$]", "");
     }
 
+    /** Returns true for Iceberg's sink, which commits its offsets first and its tables later. */
+    public static boolean isIceberg(Map<String, String> config) {
+        return system(config).startsWith("IcebergSink");
+    }
+
     /** Returns the name in Kafka Connect. */
     public String connector() {
         return pipeline + "-" + name;

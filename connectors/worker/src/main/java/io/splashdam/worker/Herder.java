@@ -1,8 +1,10 @@
 package io.splashdam.worker;
 
+import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.connect.plugin.PluginErrors;
 import io.splashdam.connect.plugin.PluginWorker;
 import io.splashdam.connect.plugin.Secrets;
+import jakarta.ws.rs.core.Response;
 import java.io.PrintStream;
 import java.net.URI;
 import java.util.List;
@@ -13,17 +15,20 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.json.JsonConverterConfig;
+import org.apache.kafka.connect.runtime.SessionKey;
 import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.WorkerConfig;
 import org.apache.kafka.connect.runtime.WorkerConfigTransformer;
 import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
+import org.apache.kafka.connect.runtime.rest.InternalRequestSignature;
 import org.apache.kafka.connect.runtime.rest.RestClient;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigInfo;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigInfos;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigValueInfo;
 import org.apache.kafka.connect.runtime.rest.errors.BadRequestException;
+import org.apache.kafka.connect.runtime.rest.errors.ConnectRestException;
 import org.apache.kafka.connect.storage.ClusterConfigState;
 import org.apache.kafka.connect.storage.ConfigBackingStore;
 import org.apache.kafka.connect.storage.Converter;
@@ -37,6 +42,7 @@ import org.apache.kafka.connect.util.Callback;
 import org.apache.kafka.connect.util.ConnectUtils;
 import org.apache.kafka.connect.util.ConnectorTaskId;
 import org.apache.kafka.connect.util.SharedTopicAdmin;
+import org.jspecify.annotations.Nullable;
 
 /** Adds to Kafka's herder a listener for failures, and access to its stores. Thread-safe. */
 final class Herder extends DistributedHerder {
@@ -173,6 +179,41 @@ final class Herder extends DistributedHerder {
                         .map(error -> secrets.hide(String.valueOf(error)))
                         .toList(),
                 setting.visible());
+    }
+
+    @Override
+    public void onStartup(ConnectorTaskId task) {
+        Map<String, String> config = configs().connectorConfig(task.connector());
+        if (config != null && PluginDefinition.isIceberg(config)) {
+            IcebergCoordinator.setFirstOffsets(worker.config().originals(), config);
+        }
+        super.onStartup(task);
+    }
+
+    @Override
+    public void putTaskConfigs(
+            String connector,
+            List<Map<String, String>> tasks,
+            Callback<Void> callback,
+            InternalRequestSignature signature) {
+        requireSignature(signature);
+        super.putTaskConfigs(connector, tasks, callback, signature);
+    }
+
+    @Override
+    public void fenceZombieSourceTasks(String connector, Callback<Void> callback, InternalRequestSignature signature) {
+        requireSignature(signature);
+        super.fenceZombieSourceTasks(connector, callback, signature);
+    }
+
+    /** Kafka stops checking signatures when anyone joins the group with an older protocol. */
+    private void requireSignature(@Nullable InternalRequestSignature signature) {
+        SessionKey key = configs().sessionKey();
+        if (context.administrators().isSecured()
+                && (signature == null || key == null || !signature.isValid(key.key()))) {
+            throw new ConnectRestException(
+                    Response.Status.FORBIDDEN, "Expected the signature of a worker with connect.protocol=sessioned");
+        }
     }
 
     @Override

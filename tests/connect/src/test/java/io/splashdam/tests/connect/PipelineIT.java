@@ -158,6 +158,7 @@ class PipelineIT extends WithPlugins {
     @ParameterizedTest
     @CsvSource({
         "--exit-at-end, source.in: a source of Kafka Connect has no end",
+        "--exit-at-end --set source.in.connector.class=IcebergSink, its offsets do not show when",
         "--set source.in.writes=, source.in.writes is missing",
         "--set sink.out.file=${env:NOT_SET}, the environment variable NOT_SET is not set",
         "--set sink.out.topics=${file:f:k}, sink.out.topics cannot have a placeholder",

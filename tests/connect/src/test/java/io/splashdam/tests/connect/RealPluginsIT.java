@@ -75,10 +75,11 @@ class RealPluginsIT {
     }
 
     @Test
-    void icebergFindsTheAddressAndTheLoginOfTheWorker() throws Throwable {
+    void icebergFindsTheLoginOfTheWorkerAndKeepsItsFirstCommit() throws Throwable {
         Path plugin = install("iceberg-kafka-connect");
         command(0, "secure --data " + temp.resolve("data"));
         login = " --command-config " + temp.resolve("data/security/client.properties");
+        machine.environment.put("INTERVAL", "20000");
         start(machine.write("lake.properties", """
                 connector.class=org.apache.iceberg.connect.IcebergSinkConnector
                 topics=events
@@ -86,10 +87,11 @@ class RealPluginsIT {
                 value.converter.schemas.enable=false
                 iceberg.tables=db.events
                 iceberg.tables.auto-create-enabled=true
-                iceberg.control.commit.interval-ms=1000
+                iceberg.control.commit.interval-ms=${env:INTERVAL}
                 iceberg.catalog.type=hadoop
                 iceberg.catalog.warehouse=""" + temp.toUri()));
 
+        killDuringFirstCommit();
         try (var iceberg = new PluginLibrary(plugin)) {
             Handle tables =
                     iceberg.type("org.apache.iceberg.hadoop.HadoopTables").call("new");
@@ -106,6 +108,26 @@ class RealPluginsIT {
             });
             assertThat(copied).doesNotHaveDuplicates();
         }
+    }
+
+    /** The task commits its offsets, but the coordinator cannot read the table. */
+    private void killDuringFirstCommit() throws Exception {
+        produce(broker, nextBatch());
+        eventually(() ->
+                assertThat(temp.resolve("db/events/metadata/version-hint.text")).exists());
+        eventually(
+                () -> assertThat(command(0, "connectors --list -o json --connect " + broker.field("connect") + login))
+                        .contains("\"lag\":" + BATCH));
+        Path metadata = temp.resolve("db/events/metadata/v1.metadata.json");
+        byte[] intact = Files.readAllBytes(metadata);
+        Files.writeString(metadata, "damaged");
+        eventually(
+                () -> assertThat(command(0, "connectors --offsets lake --connect " + broker.field("connect") + login))
+                        .contains("kafka_offset=" + BATCH));
+        broker.kill();
+        Files.write(metadata, intact);
+        machine.environment.put("INTERVAL", "1000");
+        broker = machine.start(BROKER);
     }
 
     @Test

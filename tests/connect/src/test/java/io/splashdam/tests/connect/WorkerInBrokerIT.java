@@ -143,7 +143,8 @@ class WorkerInBrokerIT extends WithPlugins {
                     .contains("requires ALTER on the cluster");
             assertThat(command(1, "connectors --list --connect " + url)).contains("requires a login");
             command(0, "connectors --apply " + source() + " " + sink() + " --connect " + url + login);
-            assertThat(http("POST", url + "/connectors/in/tasks").body()).contains("missing required signature");
+            assertThat(http("POST", url + "/connectors/in/tasks").body())
+                    .contains("Expected the signature of a worker");
         }
         copy(20);
         assertThat(broker.output())

@@ -1,0 +1,72 @@
+package io.splashdam.worker;
+
+import io.splashdam.connect.plugin.PluginErrors;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.connect.util.RetryUtil;
+import org.apache.kafka.connect.util.TopicAdmin;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives the coordinator of Iceberg's sink its first offsets. Without any, it starts at the end of its control topic. If it
+ * ends during its first commit, it would skip files whose records the tasks have already committed.
+ */
+final class IcebergCoordinator {
+    private static final Logger log = LoggerFactory.getLogger(IcebergCoordinator.class);
+
+    private IcebergCoordinator() {}
+
+    /** Must be called before a task of the sink gets records. */
+    static void setFirstOffsets(Map<String, Object> worker, Map<String, String> sink) {
+        String topic = sink.getOrDefault("iceberg.control.topic", "control-iceberg");
+        String group = sink.getOrDefault("iceberg.connect.group-id", "connect-" + sink.get("name")) + "-coord";
+        Map<String, Object> settings = new HashMap<>(worker);
+        settings.putAll(Utils.entriesWithPrefix(sink, "iceberg.kafka."));
+        settings.remove("client.id");
+        try (Admin admin = Admin.create(settings);
+                var topics = new TopicAdmin(settings)) {
+            topics.createTopic(new NewTopic(topic, Optional.empty(), Optional.empty()));
+            List<TopicPartition> partitions = RetryUtil.retryUntilTimeout(
+                    () -> partitionsOf(topic, admin), () -> "describe " + topic, Duration.ofSeconds(30), 100);
+            var committed = admin.listConsumerGroupOffsets(group)
+                    .partitionsToOffsetAndMetadata()
+                    .get();
+            Map<TopicPartition, OffsetAndMetadata> first = new HashMap<>();
+            topics.endOffsets(Set.copyOf(partitions))
+                    .forEach((partition, end) -> first.put(partition, new OffsetAndMetadata(end)));
+            first.keySet().removeIf(partition -> committed.get(partition) != null);
+            if (!first.isEmpty()) {
+                admin.alterConsumerGroupOffsets(group, first).all().get();
+            }
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        } catch (Exception e) {
+            log.warn(
+                    "Connector {} can lose records if it ends during its first commit, because group {} has no offsets: {}",
+                    sink.get("name"),
+                    group,
+                    PluginErrors.of(e));
+        }
+    }
+
+    /** Brokers learn of a new topic after a delay. Only the cause shows that another attempt helps. */
+    private static List<TopicPartition> partitionsOf(String topic, Admin admin) throws Exception {
+        try {
+            return SinkLags.partitionsOf(List.of(topic), admin);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        }
+    }
+}
