@@ -5,6 +5,7 @@ import static io.splashdam.streams.Rig.eventually;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
@@ -281,5 +282,28 @@ class HeldWatermarkIT {
                     windows(retried(in).repartition().merge(in));
                 }))
                 .hasMessageContainingAll("leads back", "repartition()");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void aWatermarkThatClosesOnlyEmptyWindowsIsCommittedBeforeTheStoresAreWritten(Rig.Mode mode) {
+        KafkaStreams app = rig.start(
+                mode,
+                builder -> windows(builder.stream(
+                        "in",
+                        Consumed.with(Serdes.String(), Serdes.String())
+                                .withWatermarks(Watermarks.ascending()
+                                        .idleAfter(ofMillis(1))
+                                        .thenByWallClock()))),
+                "default.dsl.store",
+                "rocksDB",
+                "state.flush.interval.ms",
+                200);
+        write("in", 1);
+
+        expectWindows("0");
+        await().during(ofMillis(1_200))
+                .atMost(Rig.TIMEOUT)
+                .untilAsserted(() -> assertThat(app.failure()).isNull());
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * Runs the tasks of the sub-topologies that commit together. The engine has no thread and no clock of its own: its
@@ -319,7 +320,12 @@ public final class Engine implements AutoCloseable {
 
     /** Commits if there is something to commit, and waits for a pending commit otherwise. */
     void commitIfNeeded() {
-        if (hasUncommitted()) {
+        // A watermark can change a store without any result. That is worth no commit until the store is written.
+        boolean hasChangedStores = commitCycle.tasks().stream()
+                .flatMap(task -> Stream.ofNullable(task.stores()))
+                .flatMap(opened -> opened.all().stream())
+                .anyMatch(store -> store.dirtyCount() > 0);
+        if (hasUncommitted() || hasChangedStores) {
             commit();
         } else {
             finishCommit();

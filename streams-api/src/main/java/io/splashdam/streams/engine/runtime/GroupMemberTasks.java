@@ -132,9 +132,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         Set<TaskId> running = new HashSet<>(engine.running().ids());
         running.retainAll(tasks);
         if (!running.isEmpty()) {
-            if (engine.hasUncommitted()) {
-                engine.commit();
-            }
+            engine.commitIfNeeded();
             for (TaskId task : running) {
                 engine.remove(task);
                 locked.remove(task);
