@@ -53,7 +53,8 @@ record Topics(String bootstrap) {
     /** Returns true if no records follow the committed offsets of a group in "in" and its repartition topics. */
     boolean areConsumed(String group) throws Exception {
         List<TopicPartition> partitions = names().stream()
-                .filter(name -> name.equals("in") || (name.startsWith(group + "-") && !name.endsWith("-changelog")))
+                .filter(name -> name.equals("in")
+                        || (name.startsWith(group + "-") && !name.matches(".*-(changelog|store-definitions)")))
                 .map(name -> new TopicPartition(name, 0))
                 .toList();
         Map<String, Object> settings = Map.of(
