@@ -144,6 +144,8 @@ final class Deployment {
         }
         return touched.isEmpty()
                 ? "nothing was changed"
-                : left.isEmpty() ? "the settings are as before" : left + " could not be set back";
+                : left.isEmpty()
+                        ? "the settings are as before; what a plugin has created meanwhile stays, such as a replication slot"
+                        : left + " could not be set back";
     }
 }

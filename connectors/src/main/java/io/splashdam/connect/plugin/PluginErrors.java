@@ -22,6 +22,7 @@ public final class PluginErrors {
             "Exiting Worker.*|Tolerance exceeded.*|Failed to start connector.*|An exception occurred in the change event.*");
     private static final Pattern EXCEPTION_NAMES =
             Pattern.compile("^(Caused by: )?([\\w$]+(\\.[\\w$]+)+(?<!NotFoundException|Error): )*");
+    private static final Pattern ADDRESS = Pattern.compile("\\w:\\d+");
     private static final String INSTALL = "`splashdam connectors --install GROUP:ARTIFACT:VERSION`";
 
     private record Remedy(String symptom, String text) {}
@@ -56,13 +57,20 @@ public final class PluginErrors {
         Matcher missing = NO_PLUGIN.matcher(trace);
         if (missing.find()) {
             return "no plugin has " + PluginDefinition.CLASS + "=" + missing.group(1)
-                    + "; correct the name, or add the plugin with " + INSTALL + " and restart the worker";
+                    + "; correct the name (see --list-plugins), or add the plugin with " + INSTALL
+                    + " and restart the worker";
         }
         List<String> causes = Stream.concat(
                         trace.lines().limit(1), trace.lines().filter(line -> line.startsWith("Caused by: ")))
                 .map(line -> sentence(EXCEPTION_NAMES.matcher(line).replaceFirst("")))
                 .toList();
-        String inner = causes.isEmpty() ? "" : causes.get(causes.size() - 1);
+        // Below the cause that names an address, there is only "Connection refused".
+        String inner = causes.stream()
+                .reduce(
+                        "",
+                        (above, below) -> ADDRESS.matcher(above).find() && below.startsWith("Connection refused")
+                                ? above
+                                : below);
         String outer = causes.stream()
                 .filter(WRAPPER.asMatchPredicate().negate())
                 .findFirst()

@@ -20,4 +20,12 @@ class PluginErrorsTest {
         assertThat(PluginErrors.of(new NoClassDefFoundError("org/Driver")))
                 .startsWith("java.lang.NoClassDefFoundError: org/Driver; add the missing jar");
     }
+
+    @Test
+    void keepsTheCauseWithTheAddress() {
+        var cause = new IOException("Connection to db:5432 refused", new IOException("Connection refused"));
+
+        assertThat(PluginErrors.of(new RuntimeException("Cannot start", cause)))
+                .startsWith("Cannot start: Connection to db:5432 refused; check");
+    }
 }
