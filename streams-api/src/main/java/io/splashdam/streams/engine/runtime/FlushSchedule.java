@@ -2,12 +2,18 @@ package io.splashdam.streams.engine.runtime;
 
 /**
  * Decides when stores are flushed to disk, so that few changes have to be replayed after a crash. A flush is due after
- * an interval, when very many changes have accumulated, or when the changes have stopped. Has no side effects; called
+ * an interval, when many changes have accumulated, or when the changes have stopped. Has no side effects; called
  * about once a second by one thread.
  */
 public final class FlushSchedule {
     /** This many changes can be replayed in a few seconds. */
     private static final long MANY_CHANGES = 5_000_000;
+
+    /** This many changes can be replayed in about a second. */
+    private static final long SOME_CHANGES = 1_000_000;
+
+    /** Writing them takes about as long, so a thread at full speed does it no more often than this. */
+    private static final long SOME_CHANGES_INTERVAL_MS = 8_000;
 
     /** This many changes can be replayed without a noticeable delay. */
     private static final long FEW_CHANGES = 10_000;
@@ -33,7 +39,8 @@ public final class FlushSchedule {
      */
     public boolean isDue(long nowMs, long changes) {
         boolean isQuiet = changes == seen && changes > FEW_CHANGES;
-        boolean isDue = isQuiet || changes >= MANY_CHANGES || (changes > 0 && nowMs - flushedMs >= intervalMs);
+        long waitMs = changes >= SOME_CHANGES ? Math.min(intervalMs, SOME_CHANGES_INTERVAL_MS) : intervalMs;
+        boolean isDue = isQuiet || changes >= MANY_CHANGES || (changes > 0 && nowMs - flushedMs >= waitMs);
         seen = isDue ? 0 : changes;
         // The second condition is true if the clock has been set back.
         if (isDue || nowMs < flushedMs) {

@@ -49,4 +49,13 @@ class FlushScheduleTest {
         assertThat(late.isDue(0, 1)).isFalse();
         assertThat(late.isDue(30_000, 2)).isTrue();
     }
+
+    @Test
+    void aMillionChangesAreFlushedAtMostEveryEightSeconds() {
+        FlushSchedule busy = new FlushSchedule(60_000, 0);
+        assertThat(busy.isDue(7_000, 1_000_000)).isFalse();
+        assertThat(busy.isDue(8_000, 1_200_000)).isTrue();
+        assertThat(busy.isDue(17_000, 999_999)).isFalse();
+        assertThat(busy.isDue(18_000, 1_000_000)).isTrue();
+    }
 }
