@@ -11,8 +11,10 @@ import io.splashdam.streams.engine.changes.StateChange;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.KGroupedStream;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.state.Stores;
 import io.splashdam.streams.state.WindowStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +30,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -169,6 +172,31 @@ class ChangedExchangeIT {
         assertThatThrownBy(() -> rig.start(Mode.MEMBER, topology))
                 .hasMessageContaining("Allow it to read topic app-store-definitions");
         catchUp(rig.start(Mode.MEMBER, topology, "exchange", "topic"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"table", "merged", "alone"})
+    void aProcessorThatJoinsLeavesTheLocalExchangeOnlyWithAConfirmation(String prices) {
+        rig.create("prices");
+        Consumer<StreamsBuilder> join = builder -> {
+            KStream<Object, Object> in = builder.stream("in");
+            if (prices.equals("table")) {
+                builder.table("prices", Materialized.as("rows"));
+            } else {
+                builder.addStateStore(Stores.keyValueStoreBuilder(
+                        Stores.inMemoryKeyValueStore("rows"), Serdes.String(), Serdes.String()));
+            }
+            (prices.equals("merged") ? in.merge(builder.stream("prices")) : in)
+                    .repartition()
+                    .process(() -> new ArrayList<>()::add, "rows");
+        };
+        rig.start(Mode.EMBEDDED, join).close();
+        if (prices.equals("alone")) {
+            rig.start(Mode.EMBEDDED, join, "exchange", "packed");
+        } else {
+            assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, join, "exchange", "packed"))
+                    .hasMessageContainingAll("process (ChangedExchangeIT.java", "exchange@packed");
+        }
     }
 
     @Test

@@ -81,9 +81,7 @@ public final class TableLoad {
         for (SubTopology part : topology.subTopologies()) {
             List<SourceNode> ofTables =
                     part.sources().stream().filter(part::isReadAsTable).toList();
-            if (part.nodes().stream()
-                    .anyMatch(node -> node instanceof ProcessorNode join
-                            && join.operator().joinsWithTable())) {
+            if (part.nodes().stream().anyMatch(node -> node instanceof ProcessorNode join && join.mayJoinWithTable())) {
                 ofTables.forEach(source -> joinedWithStreams.addAll(source.topics()));
             }
             if (ofTables.size() < part.sources().size()) {

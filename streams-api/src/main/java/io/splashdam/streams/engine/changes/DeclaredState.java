@@ -81,22 +81,33 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         .toList());
     }
 
-    /** Returns the labels of the joins of a stream with a table, if either comes through a repartitioning. */
+    /** Returns the labels of the joins of a stream with a table, also by processors, if either comes through a repartitioning. */
     static List<String> repartitionedTableJoins(ProcessorTopology topology) {
         List<String> joins = new ArrayList<>();
         for (SubTopology part : topology.subTopologies()) {
             for (TopologyNode node : part.nodes()) {
-                if (node instanceof ProcessorNode join && join.operator().joinsWithTable()) {
+                if (node instanceof ProcessorNode join && join.mayJoinWithTable()) {
                     List<ProcessorNode> sides = join.stores().stream()
                             .flatMap(store -> users(part, store))
                             .toList();
-                    if (topics(sourcesBefore(topology, sides)).anyMatch(topology::isRepartition)) {
+                    List<SourceNode> sources = sourcesBefore(topology, sides);
+                    boolean isJoin = join.operator().joinsWithTable() || hasSeveralInputs(topology, part, sources);
+                    if (isJoin && topics(sources).anyMatch(topology::isRepartition)) {
                         joins.add(topology.nodeLabel(join.name()));
                     }
                 }
             }
         }
         return joins;
+    }
+
+    /** Streams can meet behind their repartitionings, or before a common one. */
+    private static boolean hasSeveralInputs(ProcessorTopology topology, SubTopology part, List<SourceNode> sources) {
+        return sources.stream().filter(part.sources()::contains).count() > 1
+                || sources.stream()
+                                .filter(source -> source.topics().stream().noneMatch(topology::isRepartition))
+                                .count()
+                        > 1;
     }
 
     static boolean isExpiryIndex(StoreSpec store) {

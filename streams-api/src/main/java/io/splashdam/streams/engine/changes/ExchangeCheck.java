@@ -141,7 +141,7 @@ final class ExchangeCheck {
         return joins.isEmpty()
                 ? ""
                 : "does not keep the order of time, so behind a backlog " + String.join(" and ", joins)
-                        + " can see earlier or later rows of its table. exchange=local keeps the order, with one active instance";
+                        + " can see earlier or later rows of its other input. exchange=local keeps the order, with one active instance";
     }
 
     /** Returns what a change that is not refused can do to results, or an empty text. */

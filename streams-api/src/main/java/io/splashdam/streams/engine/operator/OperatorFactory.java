@@ -8,6 +8,16 @@ public interface OperatorFactory extends OperatorSpec {
     /** Creates the operator of one task. */
     Operator create(OperatorContext context);
 
+    /** Creates the operators that run a processor of the application. */
+    @FunctionalInterface
+    interface Custom extends OperatorFactory {
+
+        @Override
+        default boolean isCustom() {
+            return true;
+        }
+    }
+
     /** Returns a factory for operators that never run the user's code. */
     static OperatorFactory withoutUserCode(OperatorFactory plain) {
         return new OperatorFactory() {

@@ -26,12 +26,12 @@ public final class ProcessorOperator implements Operator {
     }
 
     @SuppressWarnings("unchecked") // as the user's topology says; a wrong one fails with the operator's name
-    public static OperatorFactory of(ProcessorSupplier<?, ?, ?, ?> supplier) {
+    public static OperatorFactory.Custom of(ProcessorSupplier<?, ?, ?, ?> supplier) {
         return context -> new ProcessorOperator(context, (Processor<Object, Object, Object, Object>) supplier.get());
     }
 
     @SuppressWarnings("unchecked")
-    public static OperatorFactory of(FixedKeyProcessorSupplier<?, ?, ?> supplier) {
+    public static OperatorFactory.Custom of(FixedKeyProcessorSupplier<?, ?, ?> supplier) {
         return context -> {
             FixedKeyProcessor<Object, Object, Object> fixed =
                     (FixedKeyProcessor<Object, Object, Object>) supplier.get();

@@ -19,4 +19,9 @@ public interface OperatorSpec {
     default boolean joinsWithTable() {
         return false;
     }
+
+    /** Returns true for a processor of the application, which may use its stores and the time in any way. */
+    default boolean isCustom() {
+        return false;
+    }
 }

@@ -15,4 +15,9 @@ public record ProcessorNode(String name, List<String> parents, OperatorSpec oper
         parents = List.copyOf(parents);
         stores = List.copyOf(stores);
     }
+
+    /** Returns true if the node may look up the records of one input in a store that another input fills. */
+    public boolean mayJoinWithTable() {
+        return operator.joinsWithTable() || (operator.isCustom() && !stores.isEmpty());
+    }
 }
