@@ -16,6 +16,7 @@ import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.Retry;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
@@ -200,6 +201,54 @@ class HeldWatermarkIT {
 
         isFailing.set(false);
         expectWindows("0", "30");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tumbling,EMBEDDED,1", "leftJoin,EMBEDDED,1", "suppress,MEMBER,3"})
+    void anIdlePartitionFollowsTheOthersAndReleasesItsRecords(String how, Mode mode, int threads) throws Exception {
+        rig.grow("in", 3);
+        rig.grow("other", 3);
+        // These keys are in two partitions, and the third one stays empty.
+        rig.lines.writeByKey("in", "a", "v", 1);
+        rig.lines.writeByKey("in", "b", "v", 30);
+        rig.lines.writeByKey("in", "b", "v", 1000);
+        KafkaStreams app = rig.start(
+                mode,
+                builder -> windows(held(how, builder).repartition(Repartitioned.numberOfPartitions(1))),
+                "num.stream.threads",
+                threads);
+        expectWindows("0", "30");
+        assertThat(app.droppedRecords()).isEmpty();
+    }
+
+    @Test
+    void anIdleSourceFollowsThoseThatItMeets() {
+        write("in", 1);
+        write("other", 30, 1000);
+        rig.start(
+                Mode.MEMBER,
+                builder -> windows(aggregated(
+                                "tumbling", source(builder, "in").repartition().groupByKey())
+                        .toStream()
+                        .map((key, count) -> KeyValue.pair(key.key(), "v"))
+                        .repartition()
+                        .merge(source(builder, "other"))));
+        expectWindows("0", "30");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void theEndOfTheInputFollowsOwnTopicsWhateverIsDeclaredFirst(Mode mode) throws Exception {
+        write("in", 1, 2);
+        KafkaStreams app = rig.start(mode, builder -> {
+            windows(builder.stream("other"));
+            retried(builder.stream("in")).to("other");
+        });
+        catchUp(app);
+        assertThat(app.endInput(ofMillis(300))).isFalse();
+        isFailing.set(false);
+        assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+        expectWindows("0", "0");
     }
 
     @Test

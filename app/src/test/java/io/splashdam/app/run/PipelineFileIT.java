@@ -47,7 +47,8 @@ class PipelineFileIT {
     @ValueSource(
             strings = {
                 "a>hours:per.minute:result b>minutes:raw:per.minute",
-                "a>hours:copied:result,minutes:raw:per.minute b>copy:per.minute:copied"
+                "a>hours:copied:result,minutes:raw:per.minute b>copy:per.minute:copied",
+                "a>hours:copied:result b>copy:per.minute:copied c>delay:raw:per.minute"
             })
     void windowsAreClosedStageByStage(String applications) throws IOException {
         TestPipelines.appendMinutes(temp, 0, 90);

@@ -51,6 +51,8 @@ public final class TestPipelines {
             case "minutes" -> sum(builder, from, Duration.ofMinutes(1), to);
             case "hours" -> sum(builder, from, Duration.ofHours(1), to);
             case "copy" -> builder.stream(from, input).to(to, output);
+            case "delay" ->
+                builder.stream(from, input).delay(Duration.ofSeconds(1)).to(to, output);
             case "global" -> builder.globalTable(from, input);
             case "join" ->
                 builder.stream(from, input)

@@ -137,7 +137,9 @@ public final class PipelineEnd implements AutoCloseable {
     private boolean closeWindows(Stage stage) throws InterruptedException {
         if (closing == null) {
             closing = new EndOfInput(
-                    Objects.requireNonNull(stage.app()).internals(), List.of(Objects.requireNonNull(stage.part())));
+                    Objects.requireNonNull(stage.app()).internals(),
+                    List.of(Objects.requireNonNull(stage.part())),
+                    sink -> stage.leadsToOtherWindows(sink, stages));
         }
         if (!closing.run(null, STEP_TIMEOUT)) {
             return false;

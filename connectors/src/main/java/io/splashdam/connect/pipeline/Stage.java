@@ -1,8 +1,11 @@
 package io.splashdam.connect.pipeline;
 
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.Upstream;
+import io.splashdam.streams.engine.topology.WritersFirst;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,40 +29,21 @@ record Stage(
         @Nullable SubTopology part,
         String sink,
         Predicate<String> reads,
-        Set<String> writes) {
+        Set<String> writes,
+        boolean hasWindows) {
     private static final String ANY = "*";
 
     /** Returns the stages of a pipeline. Writers come before their readers, except within a cycle. */
     static List<Stage> inOrder(PipelineParts parts, List<KafkaStreams> apps) {
-        List<Stage> waiting = new ArrayList<>();
+        List<Stage> all = new ArrayList<>();
         for (int i = 0; i < apps.size(); i++) {
             PipelineApplication application = parts.applications().get(i);
             for (SubTopology part : application.topology().subTopologies()) {
-                waiting.add(of(application, apps.get(i), part));
+                all.add(of(application, apps.get(i), part));
             }
         }
-        parts.connectors().stream().filter(each -> !each.isSource()).forEach(sink -> waiting.add(of(sink)));
-        List<Stage> ordered = new ArrayList<>();
-        while (!waiting.isEmpty()) {
-            // A topic that is chosen for each record is only a possibility, so it yields to the known ones.
-            List<Stage> first = roots(roots(waiting, true), false);
-            ordered.add(first.get(0));
-            waiting.remove(first.get(0));
-        }
-        return ordered;
-    }
-
-    /** Returns the stages that get records from no others, except from those in a cycle with them. */
-    private static List<Stage> roots(List<Stage> stages, boolean withChosenTopics) {
-        return stages.stream()
-                .filter(stage -> {
-                    Set<Stage> downstream = stage.downstream(stages, withChosenTopics);
-                    return stages.stream()
-                            .allMatch(other -> downstream.contains(other)
-                                    || !other.downstream(stages, withChosenTopics)
-                                            .contains(stage));
-                })
-                .toList();
+        parts.connectors().stream().filter(each -> !each.isSource()).forEach(sink -> all.add(of(sink)));
+        return WritersFirst.order(all, Stage::feeds, Stage::mayFeed);
     }
 
     /** Returns true if a single pass over the ordered stages may leave records behind. */
@@ -68,7 +52,7 @@ record Stage(
             Stage stage = ordered.get(i);
             // An application follows the cycles within itself when it catches up.
             if (ordered.subList(0, i + 1).stream()
-                    .anyMatch(before -> (stage.app == null || before.app != stage.app) && stage.feeds(before, true))) {
+                    .anyMatch(before -> (stage.app == null || before.app != stage.app) && stage.mayFeed(before))) {
                 return true;
             }
         }
@@ -84,7 +68,8 @@ record Stage(
                 part,
                 "",
                 topic -> part.sources().stream().anyMatch(source -> reads(application, source, topic)),
-                writes);
+                writes,
+                part.nodes().stream().anyMatch(new Upstream(application.topology())::hasWindows));
     }
 
     private static Stage of(ConnectorDefinition sink) {
@@ -94,7 +79,8 @@ record Stage(
                 null,
                 sink.name(),
                 topic -> topic.equals(ANY) || sink.topics().contains(topic),
-                deadLetters == null ? Set.of() : Set.of(deadLetters));
+                deadLetters == null ? Set.of() : Set.of(deadLetters),
+                false);
     }
 
     private static boolean reads(PipelineApplication application, SourceNode source, String topic) {
@@ -113,21 +99,20 @@ record Stage(
         return application.topology().isRepartition(topic) ? application.name() + "/" + topic : topic;
     }
 
-    private boolean feeds(Stage other, boolean withChosenTopics) {
-        return writes.stream()
-                .filter(topic -> withChosenTopics || !topic.equals(ANY))
-                .anyMatch(other.reads);
+    private boolean feeds(Stage other) {
+        return writes.stream().filter(topic -> !topic.equals(ANY)).anyMatch(other.reads);
     }
 
-    private Set<Stage> downstream(List<Stage> among, boolean withChosenTopics) {
-        List<Stage> found = new ArrayList<>(List.of(this));
-        for (int i = 0; i < found.size(); i++) {
-            for (Stage other : among) {
-                if (found.get(i).feeds(other, withChosenTopics) && !found.contains(other)) {
-                    found.add(other);
-                }
-            }
-        }
-        return new HashSet<>(found);
+    private boolean mayFeed(Stage other) {
+        return writes.stream().anyMatch(other.reads);
+    }
+
+    /** Returns true if another application reads what a node of this stage's application writes, and windows follow. */
+    boolean leadsToOtherWindows(SinkNode node, List<Stage> all) {
+        return all.stream()
+                .filter(reader ->
+                        reader.app != app && reader.reads.test(node.topicExtractor() == null ? node.topic() : ANY))
+                .flatMap(reader -> WritersFirst.downstream(reader, all, Stage::mayFeed).stream())
+                .anyMatch(Stage::hasWindows);
     }
 }

@@ -210,7 +210,7 @@ public final class AppThreads {
     boolean endInput(Lifecycle app, Duration timeout) throws InterruptedException {
         if (endOfInput == null) {
             endOfInput = new EndOfInput(
-                    app, planned().groups().stream().flatMap(List::stream).toList());
+                    app, planned().groups().stream().flatMap(List::stream).toList(), sink -> false);
         }
         return endOfInput.run(members == null ? null : layout, timeout);
     }

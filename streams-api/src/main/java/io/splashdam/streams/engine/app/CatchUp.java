@@ -115,7 +115,7 @@ public record CatchUp(Lifecycle app) {
             if (app.state().hasCompletedShutdown() || System.nanoTime() - deadlineNs > 0) {
                 return false;
             }
-            Thread.sleep(Math.max(CHECK_MS, check.partitionCount() / PARTITIONS_PER_MS));
+            Thread.sleep(Math.max(CHECK_MS, check.partitions().size() / PARTITIONS_PER_MS));
         }
         return true;
     }

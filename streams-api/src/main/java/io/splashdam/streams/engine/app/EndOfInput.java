@@ -4,6 +4,7 @@ import io.splashdam.streams.engine.runtime.EndMarks;
 import io.splashdam.streams.engine.runtime.Engine;
 import io.splashdam.streams.engine.runtime.GroupLayout;
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.streams.processor.TaskId;
@@ -53,12 +54,16 @@ public final class EndOfInput {
 
     private record OpenStep(Step step, Set<TaskId> tasks) {}
 
-    /** Creates the steps for the sub-topologies of a started application, which are given in topological order. */
-    public EndOfInput(Lifecycle app, List<SubTopology> parts) {
+    /**
+     * Creates the steps for some sub-topologies of a started application.
+     *
+     * @param leadsToWindows tests whether the records of a sink reach windows of another application
+     */
+    public EndOfInput(Lifecycle app, List<SubTopology> parts, Predicate<SinkNode> leadsToWindows) {
         this.app = app;
-
-        List<String> awaited = new Upstream(app.started().topology()).delaysBeforeWindows();
-        for (SubTopology part : parts) {
+        Upstream upstream = new Upstream(app.started().topology());
+        List<String> awaited = upstream.delaysBeforeWindows(leadsToWindows);
+        for (SubTopology part : upstream.writersFirst(parts)) {
             for (int i = 0; i < part.nodes().size(); i++) {
                 if (part.nodes().get(i) instanceof ProcessorNode node
                         && !node.stores().isEmpty()

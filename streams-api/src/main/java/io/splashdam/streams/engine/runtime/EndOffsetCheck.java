@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -29,8 +30,8 @@ public final class EndOffsetCheck {
         ends = logClient.logEndOffsets(partitions);
     }
 
-    public int partitionCount() {
-        return ends.size();
+    public Set<TopicPartition> partitions() {
+        return ends.keySet();
     }
 
     /** Returns true if no record has been written between this check and another one. */
@@ -41,10 +42,11 @@ public final class EndOffsetCheck {
     /** Returns true if the group has committed all these records. */
     public boolean isCommitted() {
         Map<TopicPartition, Long> committed = logClient.latestCommittedOffsets(group);
-        return ends.entrySet().stream().allMatch(end -> isReached(end.getKey(), end.getValue(), committed));
+        return partitions().stream().allMatch(partition -> isReached(partition, committed));
     }
 
-    private boolean isReached(TopicPartition partition, long end, Map<TopicPartition, Long> committed) {
+    boolean isReached(TopicPartition partition, Map<TopicPartition, Long> committed) {
+        long end = Objects.requireNonNull(ends.get(partition));
         Long offset = committed.get(partition);
         if (offset == null) {
             return end <= logClient.beginningOffset(partition);

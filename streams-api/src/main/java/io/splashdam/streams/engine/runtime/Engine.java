@@ -80,7 +80,7 @@ public final class Engine implements AutoCloseable {
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
         this.wiring = new TaskWiring(topology, taskPlan, config, logClient, transaction, stores);
-        this.taskRunner = new TaskRunner(topology, config, wiring);
+        this.taskRunner = new TaskRunner(topology, config, logClient, wiring);
         this.offsetMetadata = new OffsetMetadata(config.applicationId(), logClient, wiring);
         this.commitCycle = new CommitCycle(
                 transaction,

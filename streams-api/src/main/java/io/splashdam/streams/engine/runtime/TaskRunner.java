@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.streams.processor.TaskId;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ final class TaskRunner {
     private final Turn turn;
     private final RecordFlow flow;
     private final DeferredWork deferred;
+    private final List<IdlePartitions> idlePartitions;
 
     private List<Task> upstreamFirst = List.of();
     private WatermarkFlow watermarks;
@@ -39,7 +41,7 @@ final class TaskRunner {
 
     private volatile Map<TaskId, Long> idlingSinceMs = Map.of();
 
-    TaskRunner(ProcessorTopology topology, EngineConfig config, TaskWiring wiring) {
+    TaskRunner(ProcessorTopology topology, EngineConfig config, LogClient logClient, TaskWiring wiring) {
         this.topology = topology;
         this.config = config;
         this.wiring = wiring;
@@ -47,6 +49,10 @@ final class TaskRunner {
         this.turn = wiring.turn();
         this.flow = wiring.flow();
         this.deferred = new DeferredWork(turn);
+        this.idlePartitions = new Upstream(topology)
+                .sourcesThatMeetBehindHolders().stream()
+                        .map(sources -> new IdlePartitions(sources, config.applicationId(), logClient))
+                        .toList();
         this.watermarks = new WatermarkFlow(topology, List.of(), config.exchange(), () -> {}, this::isAtEnd);
     }
 
@@ -115,6 +121,7 @@ final class TaskRunner {
      */
     boolean punctuate(long nowMs) {
         this.nowMs = nowMs;
+        idlePartitions.forEach(each -> each.advance(wiring.queues().values(), nowMs));
         turn.begin();
         boolean hasPunctuated = false;
         try {

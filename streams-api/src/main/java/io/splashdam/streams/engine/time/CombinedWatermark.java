@@ -36,6 +36,9 @@ public final class CombinedWatermark {
         /** When records were last read from the partition, by the wall clock. */
         long lastReadMs;
 
+        /** The time up to which the partition has followed others while it was idle. */
+        long followedMs = NONE;
+
         boolean isIdle;
 
         Input(@Nullable Watermarks source, long nowMs) {
@@ -45,10 +48,10 @@ public final class CombinedWatermark {
 
         long watermarkMs(long nowMs) {
             if (source == null || latestMs == NONE) {
-                return latestMs;
+                return Math.max(followedMs, latestMs);
             }
             long passedMs = isIdle && source.isByWallClock() ? Math.max(0, nowMs - lastReadMs) : 0;
-            return Math.max(NONE, latestMs - source.outOfOrdernessMs() + passedMs);
+            return Math.max(followedMs, latestMs - source.outOfOrdernessMs() + passedMs);
         }
     }
 
@@ -100,6 +103,19 @@ public final class CombinedWatermark {
     /** Returns the latest timestamp that has been read from a partition, or {@link #NONE}. */
     public long latestMs(String name) {
         return input(name).latestMs;
+    }
+
+    /** Returns when records were last read from a partition, by the wall clock. */
+    public long lastReadMs(String name) {
+        return input(name).lastReadMs;
+    }
+
+    /** Advances the watermark of a partition to that of others, if it is idle. */
+    public void follow(String name, long watermarkMs) {
+        Input input = input(name);
+        if (input.isIdle) {
+            input.followedMs = Math.max(input.followedMs, watermarkMs);
+        }
     }
 
     /** Updates the watermark and the idleness of a task before this one, or of all writers of a topic. */

@@ -1,11 +1,15 @@
 package io.splashdam.streams.engine.topology;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the nodes from which records reach other nodes, also through repartition topics. Immutable. */
@@ -20,6 +24,10 @@ public final class Upstream {
 
     /** Returns some nodes, and all nodes before them. */
     public Stream<TopologyNode> of(List<? extends TopologyNode> last) {
+        return of(last, this::repartitions);
+    }
+
+    private Stream<TopologyNode> of(List<? extends TopologyNode> last, BiPredicate<SinkNode, SourceNode> isFollowed) {
         Map<String, TopologyNode> found = new LinkedHashMap<>();
         Deque<TopologyNode> open = new ArrayDeque<>(last);
         while (!open.isEmpty()) {
@@ -27,37 +35,97 @@ public final class Upstream {
             if (found.put(node.name(), node) == null) {
                 node.parents().stream().map(nodes::get).forEach(open::add);
                 if (node instanceof SourceNode source) {
-                    source.topics().stream()
-                            .filter(topology::isRepartition)
-                            .forEach(topic -> open.addAll(sinks(topic)));
+                    sinks().filter(sink -> isFollowed.test(sink, source)).forEach(open::add);
                 }
             }
         }
         return found.values().stream();
     }
 
-    private List<TopologyNode> sinks(String topic) {
-        return nodes.values().stream()
-                .filter(node -> node instanceof SinkNode sink && topic.equals(sink.topic()))
-                .toList();
+    private Stream<SinkNode> sinks() {
+        return topology.subTopologies().stream().flatMap(part -> part.sinks().stream());
+    }
+
+    private static boolean feeds(SinkNode sink, SourceNode source) {
+        return source.topics().contains(sink.topic());
+    }
+
+    private boolean repartitions(SinkNode sink, SourceNode source) {
+        return topology.isRepartition(sink.topic()) && feeds(sink, source);
+    }
+
+    private boolean mayFeed(SinkNode sink, SourceNode source) {
+        return sink.topicExtractor() == null
+                ? feeds(sink, source)
+                : source.topics().stream().noneMatch(topology::isRepartition);
+    }
+
+    /** Orders sub-topologies by all topics between them, not only by repartition topics. */
+    public List<SubTopology> writersFirst(List<SubTopology> parts) {
+        return WritersFirst.order(parts, anyTopic(Upstream::feeds), anyTopic(this::mayFeed));
+    }
+
+    private static BiPredicate<SubTopology, SubTopology> anyTopic(BiPredicate<SinkNode, SourceNode> test) {
+        return (writer, reader) -> writer.sinks().stream()
+                .anyMatch(sink -> reader.sources().stream().anyMatch(source -> test.test(sink, source)));
     }
 
     /** Returns the names of the nodes that may hold records back on their way to some repartition topics. */
     public List<String> holdersBefore(List<String> topics) {
-        return of(topics.stream().flatMap(topic -> sinks(topic).stream()).toList())
+        return of(sinks().filter(sink -> topics.contains(sink.topic())).toList())
                 .filter(node -> hasStore(node, store -> store.release() != StoreSerdes.Release.AT_ONCE))
                 .map(TopologyNode::name)
                 .toList();
     }
 
-    /** Returns the names of the delays and retries whose records reach an operator that depends on event time. */
-    public List<String> delaysBeforeWindows() {
-        List<TopologyNode> timed = nodes.values().stream()
-                .filter(node -> hasStore(
-                        node,
-                        store -> !store.windows().isEmpty() || store.release() == StoreSerdes.Release.BY_EVENT_TIME))
+    /**
+     * Returns the sources with watermarks before each sub-topology whose time waits for records that other tasks hold until their
+     * own time advances.
+     */
+    public List<Set<SourceNode>> sourcesThatMeetBehindHolders() {
+        List<Set<SourceNode>> found = new ArrayList<>();
+        for (SubTopology part : topology.subTopologies()) {
+            List<SubTopology> before = WritersFirst.downstream(
+                    part,
+                    topology.subTopologies(),
+                    (reader, writer) -> anyTopic(this::repartitions).test(writer, reader));
+            Set<SourceNode> sources = before.stream()
+                    .flatMap(each -> each.sources().stream())
+                    .filter(source -> source.watermarks() != null)
+                    .collect(Collectors.toSet());
+            if (!sources.isEmpty() && !found.contains(sources) && waitsForOtherTasks(part)) {
+                found.add(sources);
+            }
+        }
+        return found;
+    }
+
+    private boolean waitsForOtherTasks(SubTopology part) {
+        return part.nodes().stream()
+                        .anyMatch(node -> hasWindows(node)
+                                || (node instanceof ProcessorNode own
+                                        && own.operator().isCustom()))
+                && of(part.sources())
+                        .anyMatch(
+                                node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_EVENT_TIME));
+    }
+
+    /** Returns true if a node has windows or buffers that event time closes. */
+    public boolean hasWindows(TopologyNode node) {
+        return hasStore(
+                node, store -> !store.windows().isEmpty() || store.release() == StoreSerdes.Release.BY_EVENT_TIME);
+    }
+
+    /**
+     * Returns the names of the delays and retries whose records reach windows, through topics of any kind.
+     *
+     * @param leadsToWindows tests whether the records of a sink reach windows of another application
+     */
+    public List<String> delaysBeforeWindows(Predicate<SinkNode> leadsToWindows) {
+        List<TopologyNode> last = nodes.values().stream()
+                .filter(node -> node instanceof SinkNode sink ? leadsToWindows.test(sink) : hasWindows(node))
                 .toList();
-        return of(timed)
+        return of(last, this::mayFeed)
                 .filter(node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_WALL_CLOCK))
                 .map(TopologyNode::name)
                 .toList();

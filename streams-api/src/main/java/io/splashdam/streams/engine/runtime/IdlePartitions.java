@@ -1,0 +1,90 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.engine.time.CombinedWatermark;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.kstream.Watermarks;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Lets the idle partitions of some sources follow the watermark of all their partitions (ADR 94). An operator would
+ * otherwise hold the last records of an idle partition for good, and all later windows would wait for them.
+ *
+ * <p>The other partitions may belong to other instances, so their progress is read from the committed offsets. Owned by
+ * the stream thread.
+ */
+final class IdlePartitions {
+
+    private static final long MIN_INTERVAL_MS = 200;
+    private static final int CHECKS_PER_IDLE_TIME = 10;
+
+    private final Map<String, Watermarks> byTopic = new HashMap<>();
+    private final String applicationId;
+    private final LogClient logClient;
+    private final long intervalMs;
+    private final CombinedWatermark combined = new CombinedWatermark();
+    private Map<TopicPartition, Long> lastOffsets = Map.of();
+    private long checkedMs;
+
+    /** @param sources sources with watermarks whose records meet in a later operator */
+    IdlePartitions(Set<SourceNode> sources, String applicationId, LogClient logClient) {
+        this.applicationId = applicationId;
+        this.logClient = logClient;
+        sources.forEach(source -> source.topics().forEach(topic -> byTopic.put(topic, source.watermarks())));
+        long idleAfterMs = byTopic.values().stream()
+                .mapToLong(Watermarks::idleAfterMs)
+                .min()
+                .orElse(Watermarks.NEVER);
+        this.intervalMs = Math.max(MIN_INTERVAL_MS, idleAfterMs / CHECKS_PER_IDLE_TIME);
+    }
+
+    /** Advances the idle ones among the partitions of a thread. The log is only asked while one of them gets no records. */
+    void advance(Collection<InputQueue> queues, long nowMs) {
+        if (Math.abs(nowMs - checkedMs) < intervalMs) {
+            return;
+        }
+        List<InputQueue> quiet = queues.stream().filter(this::isQuiet).toList();
+        checkedMs = nowMs;
+        if (!quiet.isEmpty()) {
+            readProgress(nowMs);
+            quiet.forEach(
+                    queue -> queue.task().watermarks().follow(queue.partition().topic(), combined.watermarkMs()));
+        }
+    }
+
+    private boolean isQuiet(InputQueue queue) {
+        String topic = queue.partition().topic();
+        return byTopic.containsKey(topic)
+                && queue.isEmpty()
+                && queue.task().watermarks().lastReadMs(topic) <= checkedMs;
+    }
+
+    /** The ends are read last, so that no time passes a record that was written before it was committed. */
+    private void readProgress(long nowMs) {
+        Map<TopicPartition, Long> offsets = logClient.latestCommittedOffsets(applicationId);
+        Map<TopicPartition, String> metadata = logClient.committedMetadata(applicationId, offsets.keySet());
+        EndOffsetCheck ends = new EndOffsetCheck(applicationId, byTopic.keySet(), logClient);
+        for (TopicPartition partition : ends.partitions()) {
+            String name = partition.toString();
+            if (!combined.has(name)) {
+                combined.addSource(name, Objects.requireNonNull(byTopic.get(partition.topic())), nowMs);
+            }
+            if (!Objects.equals(offsets.get(partition), lastOffsets.get(partition))
+                    || !ends.isReached(partition, offsets)) {
+                combined.onRecordsRead(
+                        name,
+                        CommitMetadata.decode(metadata.getOrDefault(partition, ""))
+                                .partitionTimeMs(),
+                        nowMs);
+            }
+        }
+        lastOffsets = offsets;
+        combined.combine(nowMs, partition -> true);
+    }
+}
