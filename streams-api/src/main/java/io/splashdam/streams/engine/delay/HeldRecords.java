@@ -40,7 +40,7 @@ final class HeldRecords {
 
     private static final int PAGE_RECORDS = 512;
 
-    /** The watermark then waits for about a thousandth more records than necessary. */
+    /** The watermark then lags by about a thousandth of the time that the held records span. */
     private static final int MAX_TIME_RANGES = 4096;
 
     private final String name;

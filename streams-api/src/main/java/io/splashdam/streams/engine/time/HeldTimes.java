@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.time;
 
-import java.util.Iterator;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -14,14 +15,15 @@ public final class HeldTimes {
 
     private final TreeMap<Long, Range> byFirstMs = new TreeMap<>();
     private final int maxRanges;
-    private long count;
 
     private static final class Range {
+        final long firstMs;
         long lastMs;
         long count = 1;
 
-        Range(long lastMs) {
-            this.lastMs = lastMs;
+        Range(long timestampMs) {
+            this.firstMs = timestampMs;
+            this.lastMs = timestampMs;
         }
     }
 
@@ -30,7 +32,6 @@ public final class HeldTimes {
     }
 
     public void add(long timestampMs) {
-        count++;
         Map.Entry<Long, Range> before = byFirstMs.floorEntry(timestampMs);
         if (before != null && before.getValue().lastMs >= timestampMs) {
             before.getValue().count++;
@@ -42,18 +43,22 @@ public final class HeldTimes {
         }
     }
 
-    /** Leaves about half of the ranges at most, because any two neighbors then exceed {@code maxCount} together. */
+    /**
+     * Merges the closest neighbors, which removes about a quarter of the ranges at least. A range across a wide gap would
+     * receive all later timestamps in that gap, and never become empty.
+     */
     private void merge() {
-        long maxCount = 4 * count / maxRanges;
-        Iterator<Range> ranges = byFirstMs.values().iterator();
         // If the first range grew while it is emptied, the oldest time might never advance.
-        ranges.next();
-        for (Range kept = ranges.next(); ranges.hasNext(); ) {
-            Range next = ranges.next();
-            if (kept.count + next.count <= maxCount) {
+        List<Range> ranges = byFirstMs.values().stream().skip(1).toList();
+        long[] widthsMs = new long[ranges.size() - 1];
+        Arrays.setAll(widthsMs, i -> ranges.get(i + 1).lastMs - ranges.get(i).firstMs);
+        Arrays.sort(widthsMs);
+        Range kept = ranges.get(0);
+        for (Range next : ranges.subList(1, ranges.size())) {
+            if (next.lastMs - kept.firstMs <= widthsMs[widthsMs.length / 2]) {
                 kept.count += next.count;
                 kept.lastMs = next.lastMs;
-                ranges.remove();
+                byFirstMs.remove(next.firstMs);
             } else {
                 kept = next;
             }
@@ -62,7 +67,6 @@ public final class HeldTimes {
 
     /** Removes a timestamp that has been added. */
     public void remove(long timestampMs) {
-        count--;
         Map.Entry<Long, Range> range = byFirstMs.floorEntry(timestampMs);
         if (--range.getValue().count == 0) {
             byFirstMs.remove(range.getKey());
@@ -71,6 +75,6 @@ public final class HeldTimes {
 
     /** Returns a time that is not after any of the timestamps, or {@link #NOTHING}. */
     public long oldestMs() {
-        return count == 0 ? NOTHING : byFirstMs.firstKey();
+        return byFirstMs.isEmpty() ? NOTHING : byFirstMs.firstKey();
     }
 }

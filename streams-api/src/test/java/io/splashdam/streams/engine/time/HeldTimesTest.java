@@ -29,6 +29,18 @@ class HeldTimesTest {
     }
 
     @Test
+    void advancesWhileSomeTimestampsAreFarAhead() {
+        long aheadMs = 86_400_000;
+        for (long timeMs = 0; timeMs < 20_000; timeMs++) {
+            times.add(timeMs % 100 == 99 ? timeMs + aheadMs : timeMs);
+            if (timeMs >= 1600) {
+                times.remove((timeMs % 100 == 99 ? timeMs + aheadMs : timeMs) - 1600);
+                assertThat(timeMs - times.oldestMs()).isBetween(1598L, 1800L);
+            }
+        }
+    }
+
+    @Test
     void staysCloseBehindASteadyDelay() {
         for (long timeMs = 0; timeMs < 10_000; timeMs++) {
             times.add(timeMs);
