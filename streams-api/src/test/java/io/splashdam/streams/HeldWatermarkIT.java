@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;
@@ -36,6 +37,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serdes;
@@ -249,6 +251,139 @@ class HeldWatermarkIT {
         isFailing.set(false);
         assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
         expectWindows("0", "0");
+    }
+
+    @Test
+    void windowsWaitForTheRetryOfACallThatAWatermarkHasCaused() {
+        write("in", 1, 1000);
+        rig.start(
+                Mode.EMBEDDED,
+                builder -> windows(held("tumbling", builder)
+                        .retry(Retry.after(ofMillis(200)))
+                        .mapAsync(
+                                (key, value, call) -> isFailing.getAndSet(false)
+                                        ? CompletableFuture.<String>failedFuture(new IllegalStateException("later"))
+                                        : CompletableFuture.completedFuture(value),
+                                Async.perKey())));
+
+        expectWindows("0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rowsDoNotExpireBeforeHeldRecordsAreJoinedWithThem(boolean isTableFirst) throws Exception {
+        rig.lines.writeByKey("other", "k1", "row", 0);
+        write("in", 1, 1000);
+        catchUp(rig.start(Mode.EMBEDDED, builder -> {
+            KTable<String, String> first = isTableFirst ? expiring(builder.stream("other")) : null;
+            retried(source(builder, "in"))
+                    .leftJoin(
+                            isTableFirst ? first : expiring(builder.stream("other")),
+                            (key, value, row) -> key + " " + row)
+                    .to("out");
+        }));
+
+        isFailing.set(false);
+
+        eventually(() -> assertThat(rig.lines.values("out")).containsExactly("k1000 null", "k1 row"));
+    }
+
+    private static KTable<String, String> expiring(KStream<String, String> rows) {
+        return rows.toTable(Materialized.<String, String, StateStore>as("rows").withTtl(ofMillis(50)));
+    }
+
+    /** The watermark stops exactly at the held record, which still belongs to the windows that end there. */
+    @ParameterizedTest
+    @CsvSource({"sessions,90", "sliding,100"})
+    void suppressWaitsForARecordAtTheWatermark(String how, long firstMs) throws Exception {
+        rig.lines.writeByKey("in", "k0", "v", firstMs);
+        rig.lines.writeByKey("in", "k1", "v", 100);
+        write("in", 1000);
+        catchUp(rig.start(Mode.EMBEDDED, builder -> {
+            KGroupedStream<String, String> all = retried(source(builder, "in")).groupBy((key, value) -> value);
+            KTable<Windowed<String>, Long> counts = how.equals("sessions")
+                    ? all.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(ofMillis(10)))
+                            .count()
+                    : all.windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(ofMillis(10)))
+                            .count();
+            counts.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
+                    .toStream()
+                    .map((key, count) -> KeyValue.pair("", "" + count))
+                    .to("out");
+        }));
+
+        isFailing.set(false);
+
+        eventually(() -> assertThat(rig.lines.values("out")).containsExactly("2"));
+    }
+
+    @Test
+    void aRecordAtTheWatermarkIsNotLateInAJoin() throws Exception {
+        write("in", 1, 30);
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> in = source(builder, "in");
+            windows(in.join(
+                    retried(in), (left, right) -> left, JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ZERO)));
+        });
+        catchUp(app);
+
+        isFailing.set(false);
+
+        expectWindows("0");
+        assertThat(app.droppedRecords()).isEmpty();
+    }
+
+    @Test
+    void windowsWaitForCallsOfOtherTasksWhoseResultsLeadBack() {
+        write("in", 1, 30);
+        rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> in = source(builder, "in");
+            windows(in.repartition()
+                    .<String>mapAsync((key, value, call) -> CompletableFuture.completedFuture(value))
+                    .repartition()
+                    .merge(in.filter((key, value) -> false)));
+        });
+
+        expectWindows("0");
+    }
+
+    @Test
+    void theEndOfTheInputWaitsForDeletionsThatTakeSeveralCommits() throws Exception {
+        rig.lines.writeKeys("in", 45_000);
+        write("in", 1000);
+        KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> expiring(source(builder, "in"))
+                        .toStream()
+                        .groupBy((key, value) -> "")
+                        .windowedBy(WIDE)
+                        .emitStrategy(ONCE)
+                        .count()
+                        .toStream()
+                        .map((key, count) -> KeyValue.pair("", "" + count))
+                        .to("out"));
+        catchUp(app);
+
+        assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+
+        assertThat(rig.lines.values("out")).containsExactly("90000", "1");
+    }
+
+    @Test
+    void deletionsOfExpiredRowsMustNotLeadBackButLookupsMay() {
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, builder -> {
+                    KStream<String, String> in = source(builder, "in");
+                    windows(expiring(in).toStream().repartition().merge(in));
+                }))
+                .hasMessageContaining("leads back");
+        write("in", 1, 30);
+
+        rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> in = source(builder, "in");
+            windows(in.join(expiring(in), (value, row) -> row).repartition().merge(in));
+        });
+
+        expectWindows("0");
     }
 
     @Test

@@ -179,7 +179,9 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         String kind = spec.shape().kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
         fields.put(
                 StoreDefinition.KIND,
-                serdes.isBuffer() ? StoreDefinition.BUFFER : spec.type() instanceof StoreTypes.Built ? "custom" : kind);
+                serdes.isBuffer(spec.shape())
+                        ? StoreDefinition.BUFFER
+                        : spec.type() instanceof StoreTypes.Built ? "custom" : kind);
         Serde<?> keys = serdes.key() != null ? serdes.key() : defaults.key();
         if (keys != null) {
             fields.put(StoreDefinition.KEYS, Codecs.identity(keys));

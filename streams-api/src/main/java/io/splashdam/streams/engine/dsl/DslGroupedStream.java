@@ -246,7 +246,7 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
                 prefix,
                 MaterializedStores.logged(
                         materialized, new StoreSpec(kept.name(), ValueLayout.TIMESTAMPED, true, materialized.shape())),
-                new StoreSerdes(keySerde(materialized), values),
+                StoreSerdes.ofTable(keySerde(materialized), values, materialized.shape()),
                 factory);
         return new DslTable<>(
                 graph,

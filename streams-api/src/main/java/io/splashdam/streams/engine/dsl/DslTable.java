@@ -297,6 +297,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         Suppress.SuppressConfig plan = new Suppress.SuppressConfig(
                 limit == null,
                 limit == null ? Objects.requireNonNull(windows).openMs() : limit.toMillis(),
+                limit == null && !(windows instanceof WindowCut.Fixed),
                 buffer.maxRecords(),
                 buffer.maxBytes(),
                 how.isStrict(),

@@ -23,7 +23,7 @@ public record StoredTable(AggregateStore kept, StoreSpec spec) {
     }
 
     void addTo(Graph graph) {
-        graph.builder().addStore(spec, new StoreSerdes(kept.keySerde(), kept.valueSerde()));
+        graph.builder().addStore(spec, StoreSerdes.ofTable(kept.keySerde(), kept.valueSerde(), shape()));
     }
 
     void addTo(Graph graph, String node) {

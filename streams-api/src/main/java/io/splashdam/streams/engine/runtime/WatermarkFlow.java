@@ -30,6 +30,9 @@ final class WatermarkFlow {
     private final Runnable drainLocalPartitions;
     private final BiPredicate<Task, String> isReadToEnd;
 
+    /** The tasks with asynchronous calls, if records can flow back to a task that does not get their watermark. */
+    private final List<Task> awaitedByAll;
+
     /** Leads from a task to the readers of a repartition topic in memory. */
     private static final class Route {
         final Task writer;
@@ -75,6 +78,11 @@ final class WatermarkFlow {
             BiPredicate<Task, String> isReadToEnd) {
         this.drainLocalPartitions = drainLocalPartitions;
         this.isReadToEnd = isReadToEnd;
+        boolean flowsBack = exchange == Exchange.LOCAL
+                && !TaskPlan.watermarkRoutes(topology).returningTopics().isEmpty();
+        this.awaitedByAll = upstreamFirst.stream()
+                .filter(task -> flowsBack && task.hasDeferringOperators())
+                .toList();
         Map<Integer, SubTopology> parts = new HashMap<>();
         topology.subTopologies().forEach(part -> parts.put(part.id(), part));
         for (Task task : upstreamFirst) {
@@ -130,7 +138,7 @@ final class WatermarkFlow {
                 continue;
             }
             // The watermark must not overtake records that are held during an asynchronous call.
-            if (task.isIdle()) {
+            if (task.isIdle() && awaitedByAll.stream().allMatch(Task::isIdle)) {
                 task.watermarks().combine(nowMs, topic -> isReadToEnd.test(task, topic));
                 if (task.advanceWatermark()) {
                     hasForwarded = true;

@@ -13,10 +13,12 @@ import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread.
  */
 public final class NodeWatermarks {
-    private final Map<String, Node> upstreamFirst = new LinkedHashMap<>();
+    private final Set<Node> upstreamFirst = new LinkedHashSet<>();
     private final Map<String, List<Node>> sinks = new HashMap<>();
     private final TaskProgress progress;
 
@@ -66,6 +68,23 @@ public final class NodeWatermarks {
             this.operator = operator;
         }
 
+        /** Adds all nodes that this one waits for, and then itself. */
+        void addTo(Set<Node> found) {
+            if (!found.contains(this)) {
+                inputs.forEach(input -> input.addTo(found));
+                found.add(this);
+            }
+        }
+
+        /** Adds an input, unless that waits for this node. */
+        void waitFor(Node input) {
+            Set<Node> before = new HashSet<>();
+            input.addTo(before);
+            if (!before.contains(this)) {
+                inputs.add(input);
+            }
+        }
+
         void awaitInputs() {
             for (Node input : inputs) {
                 if (!input.isAwaited) {
@@ -79,11 +98,13 @@ public final class NodeWatermarks {
     NodeWatermarks(
             ProcessorTopology topology, SubTopology part, Map<String, Operator> operators, TaskProgress progress) {
         this.progress = progress;
-        for (TopologyNode each : progress.usesWatermarks() ? part.nodes() : List.<TopologyNode>of()) {
-            Node node = new Node(each.name(), operators.get(each.name()));
-            // Later nodes are left out, because they may wait for this one.
-            inputs(part, each).map(upstreamFirst::get).filter(Objects::nonNull).forEach(node.inputs::add);
-            upstreamFirst.put(node.name, node);
+        if (!progress.usesWatermarks()) {
+            return;
+        }
+        Map<String, Node> nodes = connect(part, operators);
+        for (TopologyNode each : part.nodes()) {
+            Node node = Objects.requireNonNull(nodes.get(each.name()));
+            node.addTo(upstreamFirst);
             if (each instanceof SinkNode sink && topology.isRepartition(sink.topic())) {
                 sinks.computeIfAbsent(sink.topic(), any -> new ArrayList<>()).add(node);
                 node.awaitInputs();
@@ -91,6 +112,24 @@ public final class NodeWatermarks {
                 node.awaitInputs();
             }
         }
+    }
+
+    private static Map<String, Node> connect(SubTopology part, Map<String, Operator> operators) {
+        Map<String, Node> nodes = new HashMap<>();
+        for (TopologyNode each : part.nodes()) {
+            Node node = new Node(each.name(), operators.get(each.name()));
+            inputs(part, each).map(nodes::get).filter(Objects::nonNull).forEach(node.inputs::add);
+            nodes.put(node.name, node);
+        }
+        // Only inputs that are declared after their node can close a cycle.
+        for (TopologyNode each : part.nodes()) {
+            Node node = Objects.requireNonNull(nodes.get(each.name()));
+            inputs(part, each)
+                    .map(nodes::get)
+                    .filter(input -> !node.inputs.contains(input))
+                    .forEach(node::waitFor);
+        }
+        return nodes;
     }
 
     /** A store has one time, so the sides of a join or cogroup wait for each other's parents too. */
@@ -107,10 +146,10 @@ public final class NodeWatermarks {
     boolean advance(Receiver receiver) {
         boolean hasForwarded = false;
         long earliestMs = Long.MAX_VALUE;
-        for (Node node : upstreamFirst.values()) {
+        for (Node node : upstreamFirst) {
             if (node.operator instanceof DeferringOperator calls && !calls.isIdle()) {
                 // The following nodes keep their time, and must not be taken for idle.
-                upstreamFirst.values().forEach(each -> each.isHolding = true);
+                upstreamFirst.forEach(each -> each.isHolding = true);
                 return true;
             }
             hasForwarded |= advance(node, receiver);
@@ -130,8 +169,9 @@ public final class NodeWatermarks {
         boolean hasForwarded = timeMs > node.inMs && receiver.onWatermark(node.name, timeMs);
         long heldMs = node.isAwaited ? progress.oldestHeldMs(node.name) : HeldTimes.NOTHING;
         node.isHolding |= heldMs != HeldTimes.NOTHING;
-        node.inMs = timeMs;
-        node.outMs = Math.max(node.outMs, Math.min(timeMs, heldMs));
+        node.inMs = Math.max(node.inMs, timeMs);
+        // This goes back if a retry gets a record back from an asynchronous call, at which the watermark has stopped.
+        node.outMs = Math.min(node.inMs, heldMs);
         return hasForwarded;
     }
 

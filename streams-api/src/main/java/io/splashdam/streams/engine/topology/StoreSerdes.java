@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.topology;
 
+import io.splashdam.state.StoreShape;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,11 @@ public record StoreSerdes(
         return new StoreSerdes(key, value, 0, "", 0, Release.BY_EVENT_TIME);
     }
 
+    /** Returns the serdes of a table. The deletions of its expired rows wait for the next commits. */
+    public static StoreSerdes ofTable(@Nullable Serde<?> key, @Nullable Serde<?> value, StoreShape shape) {
+        return new StoreSerdes(key, value).withRelease(shape.isExpiring() ? Release.BY_WALL_CLOCK : Release.AT_ONCE);
+    }
+
     /** Returns a copy with the description of the windows, and their grace period in milliseconds. */
     public StoreSerdes withWindows(String description, long gracePeriodMs) {
         return new StoreSerdes(key, value, windowSizeMs, description, gracePeriodMs, release);
@@ -52,7 +58,7 @@ public record StoreSerdes(
     }
 
     /** Returns true if the store only holds records until they are forwarded. */
-    public boolean isBuffer() {
-        return release != Release.AT_ONCE && windows.isEmpty();
+    public boolean isBuffer(StoreShape shape) {
+        return release != Release.AT_ONCE && windows.isEmpty() && !shape.isExpiring();
     }
 }

@@ -133,6 +133,11 @@ public final class Upstream {
 
     private boolean hasStore(TopologyNode node, Predicate<StoreSerdes> test) {
         return node instanceof ProcessorNode processor
-                && processor.stores().stream().map(topology::storeSerdes).anyMatch(test);
+                && processor.stores().stream()
+                        .map(topology::storeSerdes)
+                        // A join with a stream does not forward the deletions of its table's expired rows.
+                        .filter(store -> !processor.operator().joinsWithTable()
+                                || store.release() != StoreSerdes.Release.BY_WALL_CLOCK)
+                        .anyMatch(test);
     }
 }

@@ -91,7 +91,8 @@ public final class JoinBuffer implements Operator {
                 bytes.bytes(),
                 bytes.at(),
                 bytes.length());
-        long closedUpToMs = store.streamTimeMs() - retentionMs;
+        // With watermarks, the store keeps the records at the limit of its retention.
+        long closedUpToMs = store.streamTimeMs() - retentionMs - (taskProgress.usesWatermarks() ? 1 : 0);
         if (timestampMs <= closedUpToMs) {
             // The record was joined with the stored records of the other side, but later records of that side will not
             // find it.

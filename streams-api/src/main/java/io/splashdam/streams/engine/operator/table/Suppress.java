@@ -28,6 +28,7 @@ public final class Suppress implements Operator {
     private final Output output;
     private final String name;
     private final SuppressConfig plan;
+    private final long waitMs;
     private final TaskProgress taskProgress;
     private final SuppressionBuffer buffer;
     private long streamTimeMs = TaskProgress.NONE;
@@ -40,6 +41,7 @@ public final class Suppress implements Operator {
      *
      * @param isByWindow true if the wait begins at the end of a change's window, false if it begins at its timestamp
      * @param waitMs how far stream time must have advanced since then, in milliseconds
+     * @param isEndIncluded true if a window still accepts records at exactly the end of the wait
      * @param maxRecords the maximum number of held keys
      * @param maxBytes the maximum size of the held changes; see {@code BufferedChange}
      * @param isShutDownWhenFull true if the application stops when a limit is exceeded, false if the oldest changes are
@@ -49,6 +51,7 @@ public final class Suppress implements Operator {
     public record SuppressConfig(
             boolean isByWindow,
             long waitMs,
+            boolean isEndIncluded,
             long maxRecords,
             long maxBytes,
             boolean isShutDownWhenFull,
@@ -59,6 +62,8 @@ public final class Suppress implements Operator {
         this.name = context.name();
         this.plan = plan;
         this.taskProgress = context.progress();
+        // A record with the timestamp of the watermark is not late, and must not cause a second result.
+        this.waitMs = plan.waitMs() + (plan.isEndIncluded() && taskProgress.usesWatermarks() ? 1 : 0);
         this.buffer = SuppressionBuffer.of(context, store);
         taskProgress.keepTime(store.name(), () -> streamTimeMs, this::resume);
         taskProgress.declareHeld(name, buffer::oldestMs);
@@ -66,7 +71,7 @@ public final class Suppress implements Operator {
 
     private void resume(long timeMs) {
         streamTimeMs = Math.max(streamTimeMs, timeMs);
-        releasedUpToMs = streamTimeMs - plan.waitMs();
+        releasedUpToMs = streamTimeMs - waitMs;
     }
 
     /** Returns a factory for an operator that keeps the held changes in {@code store}. */
@@ -111,15 +116,14 @@ public final class Suppress implements Operator {
     @Override
     public boolean endInput() {
         buffer.restore();
-        return buffer.count() > 0 && onWatermark(buffer.lastTimeMs() + plan.waitMs());
+        return buffer.count() > 0 && onWatermark(buffer.lastTimeMs() + waitMs);
     }
 
     private void restore() {
         buffer.restore();
         if (streamTimeMs == TaskProgress.NONE && buffer.count() > 0) {
             // Windows before the first held one may still be open.
-            releasedUpToMs =
-                    Math.min(buffer.first().getKey().timeMs() - 1, taskProgress.streamTimeMs() - plan.waitMs());
+            releasedUpToMs = Math.min(buffer.first().getKey().timeMs() - 1, taskProgress.streamTimeMs() - waitMs);
         }
     }
 
@@ -151,10 +155,10 @@ public final class Suppress implements Operator {
     }
 
     private void release() {
-        while (buffer.count() > 0 && buffer.first().getKey().timeMs() <= streamTimeMs - plan.waitMs()) {
+        while (buffer.count() > 0 && buffer.first().getKey().timeMs() <= streamTimeMs - waitMs) {
             releaseFirst();
         }
-        releasedUpToMs = Math.max(releasedUpToMs, streamTimeMs - plan.waitMs());
+        releasedUpToMs = Math.max(releasedUpToMs, streamTimeMs - waitMs);
         if (isOverfull() && plan.isShutDownWhenFull()) {
             throw new StreamsException(
                     ("The buffer of %s is full: it holds %d records (limit %d) and %d bytes (limit %d)."
