@@ -23,6 +23,7 @@ import org.apache.kafka.streams.kstream.SlidingWindows;
 import org.apache.kafka.streams.kstream.Suppressed;
 import org.apache.kafka.streams.kstream.Suppressed.BufferConfig;
 import org.apache.kafka.streams.kstream.TimeWindows;
+import org.apache.kafka.streams.processor.PunctuationType;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.KeyValueStore;
@@ -54,7 +55,14 @@ public final class ContinuedApplication {
         for (String setting : arguments) {
             settings.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
         }
-        KafkaStreams streams = new KafkaStreams(topology().build(), settings);
+        StreamsBuilder builder = new StreamsBuilder();
+        KStream<String, String> in = builder.stream("in");
+        topology(builder, in);
+        if (settings.remove("commit.after.records") instanceof String records) {
+            settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, HOUR.toMillis());
+            in.process(() -> new CommitAfter(Integer.parseInt(records)));
+        }
+        KafkaStreams streams = new KafkaStreams(builder.build(), settings);
         streams.setStateListener((state, before) -> {
             if (state == KafkaStreams.State.ERROR) {
                 Runtime.getRuntime().halt(1);
@@ -64,9 +72,7 @@ public final class ContinuedApplication {
         streams.start();
     }
 
-    private static StreamsBuilder topology() {
-        StreamsBuilder builder = new StreamsBuilder();
-        KStream<String, String> in = builder.stream("in");
+    private static void topology(StreamsBuilder builder, KStream<String, String> in) {
         KStream<String, String> left = in.filter((key, value) -> value != null && value.startsWith("L"));
         KStream<String, String> right = in.filter((key, value) -> value == null || value.startsWith("R"));
         windows(left.groupByKey(Grouped.with(Serdes.String(), Serdes.String())));
@@ -102,7 +108,6 @@ public final class ContinuedApplication {
                         .toStream());
         builder.addStateStore(Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore("plain"), null, null));
         write("processor", left.process(Previous::new, "plain"));
-        return builder;
     }
 
     private static void windows(KGroupedStream<String, String> grouped) {
@@ -141,6 +146,26 @@ public final class ContinuedApplication {
     private static void write(String operator, KStream<?, ?> results) {
         results.map((key, value) -> KeyValue.pair(operator + ":" + key, String.valueOf(value)))
                 .to("out");
+    }
+
+    /** Requests commits once a number of records has been processed. */
+    private static final class CommitAfter extends ContextualProcessor<String, String, Void, Void> {
+        private int records;
+
+        CommitAfter(int records) {
+            this.records = records;
+        }
+
+        @Override
+        public void process(Record<String, String> record) {
+            if (--records == 0) {
+                context()
+                        .schedule(
+                                ofMillis(100),
+                                PunctuationType.WALL_CLOCK_TIME,
+                                nowMs -> context().commit());
+            }
+        }
     }
 
     /** Forwards the previous value of each key, and stream time. */

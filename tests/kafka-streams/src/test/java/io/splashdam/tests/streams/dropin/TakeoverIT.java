@@ -95,10 +95,17 @@ class TakeoverIT {
         }));
     }
 
-    /** Shows that the exceptions are necessary without Splashdam too. */
+    /**
+     * Shows that the exceptions are necessary without Splashdam too. Kafka Streams restores a suppressed key with its
+     * first time since a tombstone, and writes one only if a commit finds the key absent. The commits are therefore fixed.
+     */
     @Test
     void kafkaStreamsDoesNotRestoreItsOwnBuffersExactly() throws Exception {
-        Map<String, List<String>> found = results(List.of(APACHE, APACHE, APACHE), "restored", NEW_STATE_DIRECTORIES);
+        Map<String, List<String>> found = results(
+                List.of(APACHE, APACHE, APACHE),
+                "restored",
+                NEW_STATE_DIRECTORIES,
+                "commit.after.records=" + RECORDS / 3);
 
         assertThat(expected.keySet().stream()
                         .filter(operator ->
