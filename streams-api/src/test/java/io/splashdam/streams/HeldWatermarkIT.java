@@ -37,6 +37,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -382,6 +383,24 @@ class HeldWatermarkIT {
             KStream<String, String> in = source(builder, "in");
             windows(in.join(expiring(in), (value, row) -> row).repartition().merge(in));
         });
+
+        expectWindows("0");
+    }
+
+    @Test
+    void windowsWaitForOtherPartitionsWhoseRecordsLeadBack() throws Exception {
+        rig.client.createTopic("two", 2, Map.of());
+        rig.lines.writeByKey("two", "a", "v", 30);
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> in = builder.stream(
+                    "two", Consumed.with(Serdes.String(), Serdes.String()).withWatermarks(Watermarks.ascending()));
+            windows(in.selectKey((key, value) -> "a").repartition().merge(in.filter((key, value) -> false)));
+        });
+        catchUp(app);
+
+        // This key belongs to the other partition.
+        rig.lines.writeByKey("two", "d", "v", 1);
+        rig.lines.writeByKey("two", "d", "v", 30);
 
         expectWindows("0");
     }

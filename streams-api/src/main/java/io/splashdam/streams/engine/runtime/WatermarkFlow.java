@@ -4,13 +4,17 @@ import io.splashdam.streams.engine.task.NodeWatermarks.Outgoing;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import io.splashdam.streams.engine.topology.Upstream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -78,10 +82,10 @@ final class WatermarkFlow {
             BiPredicate<Task, String> isReadToEnd) {
         this.drainLocalPartitions = drainLocalPartitions;
         this.isReadToEnd = isReadToEnd;
-        boolean flowsBack = exchange == Exchange.LOCAL
-                && !TaskPlan.watermarkRoutes(topology).returningTopics().isEmpty();
+        Set<String> returning =
+                exchange == Exchange.LOCAL ? TaskPlan.watermarkRoutes(topology).returningTopics() : Set.of();
         this.awaitedByAll = upstreamFirst.stream()
-                .filter(task -> flowsBack && task.hasDeferringOperators())
+                .filter(task -> !returning.isEmpty() && task.hasDeferringOperators())
                 .toList();
         Map<Integer, SubTopology> parts = new HashMap<>();
         topology.subTopologies().forEach(part -> parts.put(part.id(), part));
@@ -98,6 +102,24 @@ final class WatermarkFlow {
                 }
                 this.upstreamFirst.put(task, routes);
             }
+        }
+        if (!returning.isEmpty()) {
+            awaitReturning(new Upstream(topology), parts, returning);
+        }
+    }
+
+    /** A task cannot wait for the writers of a topic that leads back to it, so it waits for the partitions before them. */
+    private void awaitReturning(Upstream upstream, Map<Integer, SubTopology> parts, Set<String> returning) {
+        for (Task reader : upstreamFirst.keySet()) {
+            List<SourceNode> read = part(parts, reader).sources().stream()
+                    .filter(source -> source.topics().stream().anyMatch(returning::contains))
+                    .toList();
+            List<TopologyNode> before = upstream.of(read)
+                    .filter(node -> node instanceof SourceNode source && source.watermarks() != null)
+                    .toList();
+            upstreamFirst.keySet().stream()
+                    .filter(other -> part(parts, other).sources().stream().anyMatch(before::contains))
+                    .forEach(other -> reader.watermarks().awaitSourcesOf(other.watermarks()));
         }
     }
 

@@ -2,7 +2,9 @@ package io.splashdam.streams.engine.time;
 
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,10 @@ public final class CombinedWatermark {
     public static final long NONE = -1;
 
     private final Map<String, Input> inputs = new LinkedHashMap<>();
+
+    /** The inputs, and the partitions of other tasks that are awaited too. */
+    private final Set<Input> awaited = new LinkedHashSet<>();
+
     private long combinedMs = NONE;
     private boolean isIdle;
 
@@ -57,12 +63,22 @@ public final class CombinedWatermark {
 
     /** Adds a partition of a source as an input. */
     public void addSource(String name, Watermarks watermarks, long nowMs) {
-        inputs.put(name, new Input(watermarks, nowMs));
+        add(name, new Input(watermarks, nowMs));
     }
 
     /** Adds a task that sends records to this one as an input. */
     public void addTask(String name) {
-        inputs.put(name, new Input(null, 0));
+        add(name, new Input(null, 0));
+    }
+
+    private void add(String name, Input input) {
+        awaited.remove(inputs.put(name, input));
+        awaited.add(input);
+    }
+
+    /** Waits for the partitions that another task of the same thread reads, but not for the watermark of that task. */
+    public void awaitSourcesOf(CombinedWatermark other) {
+        other.inputs.values().stream().filter(input -> input.source != null).forEach(awaited::add);
     }
 
     /** Returns true if there is an input with this name. */
@@ -150,7 +166,7 @@ public final class CombinedWatermark {
     public long nextMs(long nowMs) {
         long leastMs = Long.MAX_VALUE;
         long greatestMs = NONE;
-        for (Input input : inputs.values()) {
+        for (Input input : awaited) {
             long watermarkMs = input.watermarkMs(nowMs);
             greatestMs = Math.max(greatestMs, watermarkMs);
             leastMs = input.isIdle ? leastMs : Math.min(leastMs, watermarkMs);
