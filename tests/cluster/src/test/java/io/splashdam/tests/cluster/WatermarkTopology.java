@@ -85,7 +85,7 @@ final class WatermarkTopology {
     }
 
     private KStream<String, Long> step(KStream<String, Long> stream) {
-        return switch (random.nextInt(6)) {
+        return switch (random.nextInt(7)) {
             case 0 -> stream.merge(source());
             case 1 ->
                 stream.filter((key, value) -> value % 3 > 0)
@@ -93,6 +93,7 @@ final class WatermarkTopology {
                         .repartition();
             case 2 -> stream.mapAsync((key, value, call) -> CompletableFuture.supplyAsync(() -> value + 1));
             case 3, 4 -> join(stream);
+            case 5 -> windows(stream.groupByKey());
             default -> windows(stream);
         };
     }
@@ -112,8 +113,10 @@ final class WatermarkTopology {
     }
 
     private KStream<String, Long> windows(KStream<String, Long> stream) {
-        KGroupedStream<String, Long> grouped =
-                withKeys(stream, 1 + random.nextInt(12)).groupByKey();
+        return windows(withKeys(stream, 1 + random.nextInt(12)).groupByKey());
+    }
+
+    private KStream<String, Long> windows(KGroupedStream<String, Long> grouped) {
         Duration size = millis(100, 2_000);
         TimeWindows tumbling = TimeWindows.ofSizeWithNoGrace(size);
         EmitStrategy once = EmitStrategy.onWindowClose();
