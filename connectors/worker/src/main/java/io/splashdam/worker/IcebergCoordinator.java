@@ -14,21 +14,23 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.util.RetryUtil;
 import org.apache.kafka.connect.util.TopicAdmin;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Gives the coordinator of Iceberg's sink its first offsets. Without any, it starts at the end of its control topic. If it
  * ends during its first commit, it would skip files whose records the tasks have already committed.
  */
 final class IcebergCoordinator {
-    private static final Logger log = LoggerFactory.getLogger(IcebergCoordinator.class);
 
     private IcebergCoordinator() {}
 
-    /** Must be called before a task of the sink gets records. */
+    /**
+     * Must be called before a task of the sink gets records.
+     *
+     * @throws ConnectException if the coordinator is left without offsets
+     */
     static void setFirstOffsets(Map<String, Object> worker, Map<String, String> sink) {
         String topic = sink.getOrDefault("iceberg.control.topic", "control-iceberg");
         String group = sink.getOrDefault("iceberg.connect.group-id", "connect-" + sink.get("name")) + "-coord";
@@ -40,24 +42,33 @@ final class IcebergCoordinator {
             topics.createTopic(new NewTopic(topic, Optional.empty(), Optional.empty()));
             List<TopicPartition> partitions = RetryUtil.retryUntilTimeout(
                     () -> partitionsOf(topic, admin), () -> "describe " + topic, Duration.ofSeconds(30), 100);
-            var committed = admin.listConsumerGroupOffsets(group)
-                    .partitionsToOffsetAndMetadata()
-                    .get();
+
             Map<TopicPartition, OffsetAndMetadata> first = new HashMap<>();
             topics.endOffsets(Set.copyOf(partitions))
                     .forEach((partition, end) -> first.put(partition, new OffsetAndMetadata(end)));
-            first.keySet().removeIf(partition -> committed.get(partition) != null);
-            if (!first.isEmpty()) {
-                admin.alterConsumerGroupOffsets(group, first).all().get();
+            try {
+                commitMissing(admin, group, first);
+            } catch (ExecutionException e) {
+                // Another task may have done it, and have started the coordinator.
+                commitMissing(admin, group, first);
             }
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         } catch (Exception e) {
-            log.warn(
-                    "Connector {} can lose records if it ends during its first commit, because group {} has no offsets: {}",
-                    sink.get("name"),
-                    group,
-                    PluginErrors.of(e));
+            throw new ConnectException("Group " + group + " needs offsets of topic " + topic
+                    + ", or a crash during the first commit loses records. They cannot be set (" + PluginErrors.of(e)
+                    + "). Remove the cause, and start the connector again");
+        }
+    }
+
+    private static void commitMissing(Admin admin, String group, Map<TopicPartition, OffsetAndMetadata> first)
+            throws InterruptedException, ExecutionException {
+        var committed = admin.listConsumerGroupOffsets(group)
+                .partitionsToOffsetAndMetadata()
+                .get();
+        first.keySet().removeIf(partition -> committed.get(partition) != null);
+        if (!first.isEmpty()) {
+            admin.alterConsumerGroupOffsets(group, first).all().get();
         }
     }
 

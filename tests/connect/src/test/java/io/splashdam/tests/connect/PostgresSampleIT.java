@@ -2,6 +2,7 @@ package io.splashdam.tests.connect;
 
 import static io.splashdam.tests.connect.Machine.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.jdbc.Postgres;
 import java.nio.file.Files;
@@ -77,6 +78,9 @@ class PostgresSampleIT {
                     Connection reports = connect(postgres, "reports")) {
                 var pipeline = machine.start(run);
                 pipeline.field("connect");
+                try (Statement sql = shop.createStatement()) {
+                    assertThatThrownBy(() -> sql.execute("TRUNCATE orders")).hasMessageContaining("use DELETE");
+                }
                 awaitEqual(shop, reports);
                 assertThat(machine.start(List.of("sh", "-ec", blocks.get(3))).awaitExit(0))
                         .containsPattern("orders-shop +source +PostgresConnector +RUNNING");

@@ -110,6 +110,22 @@ class RealPluginsIT {
         }
     }
 
+    @Test
+    void icebergGetsNoRecordsIfItsCoordinatorCannotGetOffsets() throws Throwable {
+        install("iceberg-kafka-connect");
+        start();
+        Path file = machine.write(
+                "lake.properties",
+                "connector.class=org.apache.iceberg.connect.IcebergSinkConnector",
+                "topics=events",
+                "iceberg.tables=db.events",
+                "iceberg.control.topic=in/valid",
+                "iceberg.catalog.type=hadoop",
+                "iceberg.catalog.warehouse=" + temp.toUri());
+        assertThat(command(1, "connectors --apply " + file + " --connect " + broker.field("connect")))
+                .contains("Group connect-lake-coord needs offsets of topic in/valid");
+    }
+
     /** The task commits its offsets, but the coordinator cannot read the table. */
     private void killDuringFirstCommit() throws Exception {
         produce(broker, nextBatch());
