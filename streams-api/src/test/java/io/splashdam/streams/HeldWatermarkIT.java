@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KGroupedStream;
@@ -508,5 +510,20 @@ class HeldWatermarkIT {
         await().during(ofMillis(1_200))
                 .atMost(Rig.TIMEOUT)
                 .untilAsserted(() -> assertThat(app.failure()).isNull());
+    }
+
+    @Test
+    void onlyDelaysBeforeOwnTopicsWithWindowsAreWarnedOf() {
+        StreamsBuilder builder = new StreamsBuilder();
+        KStream<String, String> in = source(builder, "in");
+        windows(in.delay(ofMillis(1)).repartition());
+        in.delay(ofMillis(1)).to("unread");
+        in.delay(ofMillis(1), Held.as("overtaken")).to("other");
+        windows(source(builder, "other"));
+
+        assertThat(new Upstream(builder.build()).delaysBeforeOwnTopics())
+                .singleElement()
+                .asString()
+                .contains("overtaken");
     }
 }

@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
+import io.splashdam.streams.engine.topology.Upstream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ public final class ChangeCheck {
     private final LogClient logClient;
 
     private final StateNames names;
+    private final List<String> overtaken;
     private ExchangeCheck exchange;
     private DeclaredState declared;
     private StoredState stored;
@@ -44,6 +46,8 @@ public final class ChangeCheck {
         this.settings = settings;
         this.logClient = logClient;
         this.names = StateNames.of(settings);
+        this.overtaken = new Upstream(topology)
+                .delaysBeforeOwnTopics().stream().map(topology::nodeLabel).toList();
         compare(topology);
         if (!plan.conflicts().isEmpty()) {
             // Another instance may have created its topics after they were listed.
@@ -134,6 +138,11 @@ public final class ChangeCheck {
                             + " a repartitioning: for a join with a table, or for windows without watermarks. To share its tasks, set exchange=packed",
                     applicationId);
         }
+        overtaken.forEach(node -> log.warn(
+                "Application {}: the records that {} holds can be late in the windows behind your own topic, by hours in a backlog."
+                        + " Use watermarks, and repartition() instead of that topic",
+                applicationId,
+                node));
         // Programs for Kafka Streams have never had this order.
         String effect = Profile.isKafkaStreams() ? "" : exchange.effectOnJoins();
         if (!effect.isEmpty()) {

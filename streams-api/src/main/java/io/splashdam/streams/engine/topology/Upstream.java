@@ -125,8 +125,20 @@ public final class Upstream {
         List<TopologyNode> last = nodes.values().stream()
                 .filter(node -> node instanceof SinkNode sink ? leadsToWindows.test(sink) : hasWindows(node))
                 .toList();
-        return of(last, this::mayFeed)
-                .filter(node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_WALL_CLOCK))
+        return delays(of(last, this::mayFeed));
+    }
+
+    /** Returns the names of the delays and retries whose records reach windows through a topic of the user. */
+    public List<String> delaysBeforeOwnTopics() {
+        List<TopologyNode> ownSinks = of(
+                        nodes.values().stream().filter(this::hasWindows).toList(), Upstream::feeds)
+                .filter(node -> node instanceof SinkNode sink && !topology.isRepartition(sink.topic()))
+                .toList();
+        return delays(of(ownSinks));
+    }
+
+    private List<String> delays(Stream<TopologyNode> among) {
+        return among.filter(node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_WALL_CLOCK))
                 .map(TopologyNode::name)
                 .toList();
     }
