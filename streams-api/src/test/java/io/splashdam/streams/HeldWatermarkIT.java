@@ -44,6 +44,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -226,19 +228,35 @@ class HeldWatermarkIT {
         assertThat(app.droppedRecords()).isEmpty();
     }
 
+    private static void closedWindowsMeetOther(StreamsBuilder builder) {
+        windows(aggregated("tumbling", source(builder, "in").repartition().groupByKey())
+                .toStream()
+                .map((key, count) -> KeyValue.pair(key.key(), "v"))
+                .repartition()
+                .merge(source(builder, "other")));
+    }
+
     @Test
     void anIdleSourceFollowsThoseThatItMeets() {
         write("in", 1);
         write("other", 30, 1000);
-        rig.start(
-                Mode.MEMBER,
-                builder -> windows(aggregated(
-                                "tumbling", source(builder, "in").repartition().groupByKey())
-                        .toStream()
-                        .map((key, count) -> KeyValue.pair(key.key(), "v"))
-                        .repartition()
-                        .merge(source(builder, "other"))));
+        rig.start(Mode.MEMBER, HeldWatermarkIT::closedWindowsMeetOther);
         expectWindows("0", "30");
+    }
+
+    @Test
+    void anIdleSourceFollowsInATestDriverToo() {
+        StreamsBuilder builder = new StreamsBuilder();
+        closedWindowsMeetOther(builder);
+        var text = new StringSerializer();
+        try (var driver = new TopologyTestDriver(builder.build(), rig.settings())) {
+            driver.createInputTopic("in", text, text).pipeInput("k", "v", 1);
+            driver.createInputTopic("other", text, text).pipeInput("k", "v", 1000);
+            driver.advanceWallClockTime(ofMillis(1000));
+            assertThat(driver.createOutputTopic("out", new StringDeserializer(), new StringDeserializer())
+                            .readValuesToList())
+                    .containsExactly("0");
+        }
     }
 
     @ParameterizedTest
@@ -435,8 +453,12 @@ class HeldWatermarkIT {
     @Test
     void otherRetriesAreLeftToTheNextRun() throws Exception {
         write("in", 1);
-        KafkaStreams app = rig.start(
-                Mode.EMBEDDED, builder -> retried(source(builder, "in")).to("out"));
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> in = source(builder, "in");
+            windows(in);
+            retried(in).to("other");
+            retried(in).to((key, value, context) -> "other");
+        });
         catchUp(app);
         assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
     }

@@ -5,7 +5,6 @@ import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.time.CombinedWatermark;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.kstream.Watermarks;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,7 @@ import java.util.Set;
  * Lets the idle partitions of some sources follow the watermark of all their partitions (ADR 94). An operator would
  * otherwise hold the last records of an idle partition for good, and all later windows would wait for them.
  *
- * <p>The other partitions may belong to other instances, so their progress is read from the committed offsets. Owned by
+ * <p>The progress of partitions of other threads and instances is read from the committed offsets. Owned by
  * the stream thread.
  */
 final class IdlePartitions {
@@ -45,28 +44,29 @@ final class IdlePartitions {
     }
 
     /** Advances the idle ones among the partitions of a thread. The log is only asked while one of them gets no records. */
-    void advance(Collection<InputQueue> queues, long nowMs) {
+    void advance(Map<TopicPartition, InputQueue> queues, long nowMs) {
         if (Math.abs(nowMs - checkedMs) < intervalMs) {
             return;
         }
-        List<InputQueue> quiet = queues.stream().filter(this::isQuiet).toList();
+        List<InputQueue> quiet =
+                queues.values().stream().filter(queue -> isQuiet(queue, nowMs)).toList();
         checkedMs = nowMs;
         if (!quiet.isEmpty()) {
-            readProgress(nowMs);
+            readProgress(queues, nowMs);
             quiet.forEach(
                     queue -> queue.task().watermarks().follow(queue.partition().topic(), combined.watermarkMs()));
         }
     }
 
-    private boolean isQuiet(InputQueue queue) {
+    private boolean isQuiet(InputQueue queue, long nowMs) {
         String topic = queue.partition().topic();
         return byTopic.containsKey(topic)
                 && queue.isEmpty()
-                && queue.task().watermarks().lastReadMs(topic) <= checkedMs;
+                && queue.task().watermarks().lastReadMs(topic) <= nowMs - intervalMs;
     }
 
     /** The ends are read last, so that no time passes a record that was written before it was committed. */
-    private void readProgress(long nowMs) {
+    private void readProgress(Map<TopicPartition, InputQueue> queues, long nowMs) {
         Map<TopicPartition, Long> offsets = logClient.latestCommittedOffsets(applicationId);
         Map<TopicPartition, String> metadata = logClient.committedMetadata(applicationId, offsets.keySet());
         EndOffsetCheck ends = new EndOffsetCheck(applicationId, byTopic.keySet(), logClient);
@@ -75,13 +75,17 @@ final class IdlePartitions {
             if (!combined.has(name)) {
                 combined.addSource(name, Objects.requireNonNull(byTopic.get(partition.topic())), nowMs);
             }
-            if (!Objects.equals(offsets.get(partition), lastOffsets.get(partition))
-                    || !ends.isReached(partition, offsets)) {
+            boolean hasUnread = !ends.isReached(partition, offsets);
+            InputQueue own = queues.get(partition);
+            if (own != null) {
+                CombinedWatermark ofTask = own.task().watermarks();
                 combined.onRecordsRead(
                         name,
-                        CommitMetadata.decode(metadata.getOrDefault(partition, ""))
-                                .partitionTimeMs(),
-                        nowMs);
+                        ofTask.latestMs(partition.topic()),
+                        hasUnread ? nowMs : ofTask.lastReadMs(partition.topic()));
+            } else if (hasUnread || !Objects.equals(offsets.get(partition), lastOffsets.get(partition))) {
+                CommitMetadata times = CommitMetadata.decode(metadata.getOrDefault(partition, ""));
+                combined.onRecordsRead(name, times.partitionTimeMs(), nowMs);
             }
         }
         lastOffsets = offsets;

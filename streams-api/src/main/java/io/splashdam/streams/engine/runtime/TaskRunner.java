@@ -121,7 +121,7 @@ final class TaskRunner {
      */
     boolean punctuate(long nowMs) {
         this.nowMs = nowMs;
-        idlePartitions.forEach(each -> each.advance(wiring.queues().values(), nowMs));
+        idlePartitions.forEach(each -> each.advance(wiring.queues(), nowMs));
         turn.begin();
         boolean hasPunctuated = false;
         try {

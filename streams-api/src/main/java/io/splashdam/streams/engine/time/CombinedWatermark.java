@@ -126,12 +126,10 @@ public final class CombinedWatermark {
         return input(name).lastReadMs;
     }
 
-    /** Advances the watermark of a partition to that of others, if it is idle. */
+    /** Advances the watermark of a partition to one that includes it, and so passes it only while it is idle. */
     public void follow(String name, long watermarkMs) {
         Input input = input(name);
-        if (input.isIdle) {
-            input.followedMs = Math.max(input.followedMs, watermarkMs);
-        }
+        input.followedMs = Math.max(input.followedMs, watermarkMs);
     }
 
     /** Updates the watermark and the idleness of a task before this one, or of all writers of a topic. */

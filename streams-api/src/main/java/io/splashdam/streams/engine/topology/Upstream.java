@@ -125,7 +125,11 @@ public final class Upstream {
         List<TopologyNode> last = nodes.values().stream()
                 .filter(node -> node instanceof SinkNode sink ? leadsToWindows.test(sink) : hasWindows(node))
                 .toList();
-        return delays(of(last, this::mayFeed));
+        // Otherwise every sink that chooses its topics would count as a loop.
+        return delays(of(
+                last,
+                (sink, source) -> feeds(sink, source)
+                        || (mayFeed(sink, source) && of(List.of(sink)).noneMatch(source::equals))));
     }
 
     /** Returns the names of the delays and retries whose records reach windows through a topic of the user. */
