@@ -110,9 +110,8 @@ record Stage(
     /** Returns true if another application reads what a node of this stage's application writes, and windows follow. */
     boolean leadsToOtherWindows(SinkNode node, List<Stage> all) {
         return all.stream()
-                .filter(reader ->
-                        reader.app != app && reader.reads.test(node.topicExtractor() == null ? node.topic() : ANY))
-                .flatMap(reader -> WritersFirst.downstream(reader, all, Stage::mayFeed).stream())
+                .filter(reader -> reader.app != app && node.topicExtractor() == null && reader.reads.test(node.topic()))
+                .flatMap(reader -> WritersFirst.downstream(reader, all, Stage::feeds).stream())
                 .anyMatch(Stage::hasWindows);
     }
 }

@@ -10,6 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the idle partitions of some sources follow the watermark of all their partitions (ADR 94). An operator would
@@ -23,6 +30,9 @@ final class IdlePartitions {
     private static final long MIN_INTERVAL_MS = 200;
     private static final int CHECKS_PER_IDLE_TIME = 10;
 
+    /** A partition without a leader must not keep the thread from its other work. */
+    private static final long MAX_WAIT_MS = 2_000;
+
     private final Map<String, Watermarks> byTopic = new HashMap<>();
     private final String applicationId;
     private final LogClient logClient;
@@ -30,6 +40,13 @@ final class IdlePartitions {
     private final CombinedWatermark combined = new CombinedWatermark();
     private Map<TopicPartition, Long> lastOffsets = Map.of();
     private long checkedMs;
+    private @Nullable Future<?> request;
+
+    /** @param isRead whether each partition has been processed and committed up to its end */
+    private record Progress(
+            Map<TopicPartition, Long> offsets,
+            Map<TopicPartition, String> metadata,
+            Map<TopicPartition, Boolean> isRead) {}
 
     /** @param sources sources with watermarks whose records meet in a later operator */
     IdlePartitions(Set<SourceNode> sources, String applicationId, LogClient logClient) {
@@ -45,14 +62,15 @@ final class IdlePartitions {
 
     /** Advances the idle ones among the partitions of a thread. The log is only asked while one of them gets no records. */
     void advance(Map<TopicPartition, InputQueue> queues, long nowMs) {
-        if (Math.abs(nowMs - checkedMs) < intervalMs) {
+        if (Math.abs(nowMs - checkedMs) < intervalMs || (request != null && !request.isDone())) {
             return;
         }
         List<InputQueue> quiet =
                 queues.values().stream().filter(queue -> isQuiet(queue, nowMs)).toList();
         checkedMs = nowMs;
-        if (!quiet.isEmpty()) {
-            readProgress(queues, nowMs);
+        Progress progress = quiet.isEmpty() ? null : awaitProgress();
+        if (progress != null) {
+            combine(progress, queues, nowMs);
             quiet.forEach(
                     queue -> queue.task().watermarks().follow(queue.partition().topic(), combined.watermarkMs()));
         }
@@ -65,30 +83,58 @@ final class IdlePartitions {
                 && queue.task().watermarks().lastReadMs(topic) <= nowMs - intervalMs;
     }
 
+    /** Returns null if the log does not respond in time. */
+    private @Nullable Progress awaitProgress() {
+        var reading = new FutureTask<>(this::readProgress);
+        request = reading;
+        Thread thread = new Thread(reading, applicationId + "-idle-partitions");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            return reading.get(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            return null;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return null;
+        }
+    }
+
     /** The ends are read last, so that no time passes a record that was written before it was committed. */
-    private void readProgress(Map<TopicPartition, InputQueue> queues, long nowMs) {
+    private Progress readProgress() {
         Map<TopicPartition, Long> offsets = logClient.latestCommittedOffsets(applicationId);
         Map<TopicPartition, String> metadata = logClient.committedMetadata(applicationId, offsets.keySet());
         EndOffsetCheck ends = new EndOffsetCheck(applicationId, byTopic.keySet(), logClient);
-        for (TopicPartition partition : ends.partitions()) {
+        return new Progress(
+                offsets,
+                metadata,
+                ends.partitions().stream()
+                        .collect(Collectors.toMap(
+                                partition -> partition, partition -> ends.isReached(partition, offsets))));
+    }
+
+    private void combine(Progress progress, Map<TopicPartition, InputQueue> queues, long nowMs) {
+        progress.isRead().forEach((partition, isRead) -> {
             String name = partition.toString();
             if (!combined.has(name)) {
                 combined.addSource(name, Objects.requireNonNull(byTopic.get(partition.topic())), nowMs);
             }
-            boolean hasUnread = !ends.isReached(partition, offsets);
+
             InputQueue own = queues.get(partition);
             if (own != null) {
                 CombinedWatermark ofTask = own.task().watermarks();
                 combined.onRecordsRead(
                         name,
                         ofTask.latestMs(partition.topic()),
-                        hasUnread ? nowMs : ofTask.lastReadMs(partition.topic()));
-            } else if (hasUnread || !Objects.equals(offsets.get(partition), lastOffsets.get(partition))) {
-                CommitMetadata times = CommitMetadata.decode(metadata.getOrDefault(partition, ""));
+                        isRead ? ofTask.lastReadMs(partition.topic()) : nowMs);
+            } else if (!isRead || !Objects.equals(progress.offsets().get(partition), lastOffsets.get(partition))) {
+                CommitMetadata times = CommitMetadata.decode(progress.metadata().getOrDefault(partition, ""));
                 combined.onRecordsRead(name, times.partitionTimeMs(), nowMs);
             }
-        }
-        lastOffsets = offsets;
+        });
+        lastOffsets = progress.offsets();
         combined.combine(nowMs, partition -> true);
     }
 }

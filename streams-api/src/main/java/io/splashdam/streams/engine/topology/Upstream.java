@@ -51,7 +51,7 @@ public final class Upstream {
     }
 
     private boolean repartitions(SinkNode sink, SourceNode source) {
-        return topology.isRepartition(sink.topic()) && feeds(sink, source);
+        return feeds(sink, source) && topology.isRepartition(sink.topic());
     }
 
     private boolean mayFeed(SinkNode sink, SourceNode source) {
@@ -84,7 +84,11 @@ public final class Upstream {
      */
     public List<Set<SourceNode>> sourcesThatMeetBehindHolders() {
         List<Set<SourceNode>> found = new ArrayList<>();
+        Set<Integer> watermarked = WatermarkedSubTopologies.of(topology);
         for (SubTopology part : topology.subTopologies()) {
+            if (!watermarked.contains(part.id()) || !waitsForOtherTasks(part)) {
+                continue;
+            }
             List<SubTopology> before = WritersFirst.downstream(
                     part,
                     topology.subTopologies(),
@@ -93,7 +97,7 @@ public final class Upstream {
                     .flatMap(each -> each.sources().stream())
                     .filter(source -> source.watermarks() != null)
                     .collect(Collectors.toSet());
-            if (!sources.isEmpty() && !found.contains(sources) && waitsForOtherTasks(part)) {
+            if (!found.contains(sources)) {
                 found.add(sources);
             }
         }
@@ -117,7 +121,7 @@ public final class Upstream {
     }
 
     /**
-     * Returns the names of the delays and retries whose records reach windows, through topics of any kind.
+     * Returns the names of the delays and retries whose records reach windows, also through named topics of the user.
      *
      * @param leadsToWindows tests whether the records of a sink reach windows of another application
      */
@@ -125,11 +129,7 @@ public final class Upstream {
         List<TopologyNode> last = nodes.values().stream()
                 .filter(node -> node instanceof SinkNode sink ? leadsToWindows.test(sink) : hasWindows(node))
                 .toList();
-        // Otherwise every sink that chooses its topics would count as a loop.
-        return delays(of(
-                last,
-                (sink, source) -> feeds(sink, source)
-                        || (mayFeed(sink, source) && of(List.of(sink)).noneMatch(source::equals))));
+        return delays(of(last, Upstream::feeds));
     }
 
     /** Returns the names of the delays and retries whose records reach windows through a topic of the user. */

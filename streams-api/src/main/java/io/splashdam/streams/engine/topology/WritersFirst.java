@@ -1,8 +1,11 @@
 package io.splashdam.streams.engine.topology;
 
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /** Orders the parts of an application or pipeline so that writers come before their readers, except within a cycle. */
 public final class WritersFirst {
@@ -16,34 +19,52 @@ public final class WritersFirst {
      * @param mayFeed the same, also for topics that are chosen for each record. These yield to the known ones
      */
     public static <T> List<T> order(List<T> parts, BiPredicate<T, T> feeds, BiPredicate<T, T> mayFeed) {
-        List<T> waiting = new ArrayList<>(parts);
+        List<BitSet> known = edges(parts, feeds);
+        List<BitSet> possible = edges(parts, mayFeed);
+        BitSet waiting = new BitSet();
+        waiting.set(0, parts.size());
         List<T> ordered = new ArrayList<>();
         while (!waiting.isEmpty()) {
-            T first = roots(roots(waiting, mayFeed), feeds).get(0);
-            ordered.add(first);
-            waiting.remove(first);
+            int first = roots(roots(waiting, possible), known).nextSetBit(0);
+            ordered.add(parts.get(first));
+            waiting.clear(first);
         }
         return ordered;
     }
 
-    /** Returns the parts that get records from no others, except from those in a cycle with them. */
-    private static <T> List<T> roots(List<T> parts, BiPredicate<T, T> feeds) {
-        List<List<T>> reached =
-                parts.stream().map(part -> downstream(part, parts, feeds)).toList();
-        return reached.stream()
-                .filter(own ->
-                        reached.stream().allMatch(other -> own.contains(other.get(0)) || !other.contains(own.get(0))))
-                .map(own -> own.get(0))
+    /** Returns the indexes of the parts that each part feeds. */
+    private static <T> List<BitSet> edges(List<T> parts, BiPredicate<T, T> feeds) {
+        return parts.stream()
+                .map(part -> setOf(IntStream.range(0, parts.size()).filter(i -> feeds.test(part, parts.get(i)))))
                 .toList();
+    }
+
+    /** Returns the parts that get records from no others, except from those in a cycle with them. */
+    private static BitSet roots(BitSet among, List<BitSet> edges) {
+        // Warshall's algorithm.
+        BitSet[] reached = edges.stream().map(BitSet::clone).toArray(BitSet[]::new);
+        among.stream()
+                .forEach(via ->
+                        among.stream().filter(i -> reached[i].get(via)).forEach(i -> reached[i].or(reached[via])));
+        return setOf(among.stream()
+                .filter(i -> among.stream().allMatch(other -> reached[i].get(other) || !reached[other].get(i))));
+    }
+
+    private static BitSet setOf(IntStream indexes) {
+        return indexes.collect(BitSet::new, BitSet::set, BitSet::or);
     }
 
     /** Returns a part, followed by all that its records can reach. */
     public static <T> List<T> downstream(T first, List<T> among, BiPredicate<T, T> feeds) {
         List<T> found = new ArrayList<>(List.of(first));
+        List<T> others = new ArrayList<>(among);
+        others.remove(first);
         for (int i = 0; i < found.size(); i++) {
-            for (T other : among) {
-                if (feeds.test(found.get(i), other) && !found.contains(other)) {
+            for (Iterator<T> left = others.iterator(); left.hasNext(); ) {
+                T other = left.next();
+                if (feeds.test(found.get(i), other)) {
                     found.add(other);
+                    left.remove();
                 }
             }
         }
