@@ -83,7 +83,9 @@ final class WatermarkFlow {
         this.drainLocalPartitions = drainLocalPartitions;
         this.isReadToEnd = isReadToEnd;
         Set<String> returning =
-                exchange == Exchange.LOCAL ? TaskPlan.watermarkRoutes(topology).returningTopics() : Set.of();
+                exchange == Exchange.LOCAL && upstreamFirst.stream().anyMatch(Task::usesWatermarks)
+                        ? TaskPlan.watermarkRoutes(topology).returningTopics()
+                        : Set.of();
         this.awaitedByAll = upstreamFirst.stream()
                 .filter(task -> !returning.isEmpty() && task.hasDeferringOperators())
                 .toList();
