@@ -102,11 +102,12 @@ final class ExchangeCheck {
             for (String topic : store.unordered()) {
                 boolean isHeld = routes.overtakesHeldRecords(topology, topic);
                 if (routes.returningTopics().contains(topic) && (isHeld || exchange.hasTopics())) {
-                    throw new StartFailure(
-                            "Store " + store.label() + " gets records through " + topic
-                                    + ", which leads back to the tasks that it comes from, so that their watermark would overtake these records; "
-                                    + (isHeld ? "" : "set exchange=local, or ")
-                                    + "repartition() the other input of the join or merge too. After a foreign-key join, use a topic of your own before the windows");
+                    throw new StartFailure("Store " + store.label() + " gets records through " + topic
+                            + ", which leads back to the tasks that it comes from, so that their watermark would overtake these records; "
+                            + (isHeld
+                                    ? "remove the operator or withTtl that holds them, or "
+                                    : "set exchange=local, or ")
+                            + "repartition() the other input of the join or merge too");
                 }
             }
         }

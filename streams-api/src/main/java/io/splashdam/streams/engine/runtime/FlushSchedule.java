@@ -12,7 +12,7 @@ public final class FlushSchedule {
     /** This many changes can be replayed in about a second. */
     private static final long SOME_CHANGES = 1_000_000;
 
-    /** Writing them takes about as long, so a thread at full speed does it no more often than this. */
+    /** Writing them takes about as long, so they wait this long after a flush, unless they become many. */
     private static final long SOME_CHANGES_INTERVAL_MS = 8_000;
 
     /** This many changes can be replayed without a noticeable delay. */
