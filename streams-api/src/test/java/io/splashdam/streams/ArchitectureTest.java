@@ -72,8 +72,9 @@ class ArchitectureTest {
             Set.of("engine.stores.own"),
             Set.of("engine.stores", "picture"),
             Set.of("engine.stores.typed"),
+            Set.of("engine.time"),
             Set.of("engine.topology"),
-            Set.of("engine.metrics", "engine.serde", "engine.time"));
+            Set.of("engine.metrics", "engine.serde"));
 
     @ArchTest
     static void packagesDependOnLowerLayersOnly(JavaClasses classes) {

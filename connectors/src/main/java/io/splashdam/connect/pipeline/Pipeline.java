@@ -6,6 +6,7 @@ import io.splashdam.connect.runtime.ConnectorStatus;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -80,6 +81,7 @@ public final class Pipeline implements AutoCloseable {
         this.apps = parts.applications().stream()
                 .map(each -> new KafkaStreams(each.topology().withoutConnectors(), each.config(), shared))
                 .toList();
+        Lifecycle.connect(apps.stream().map(KafkaStreams::internals).toList());
         this.connectors = new ConnectRunner(parts.id(), this.logClient);
     }
 

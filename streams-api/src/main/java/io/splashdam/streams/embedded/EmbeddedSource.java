@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -87,6 +88,13 @@ final class EmbeddedSource implements RecordSource {
                 || offset < client.beginningOffset(partition.topic(), partition.partition())) {
             reset(input);
         }
+    }
+
+    @Override
+    public void seek(TopicPartition partition, long offset) {
+        Input input = Objects.requireNonNull(byPartition.get(partition));
+        input.reader.seek(offset);
+        input.decoder.seek(offset);
     }
 
     @Override

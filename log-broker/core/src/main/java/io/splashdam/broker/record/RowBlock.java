@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * repartition topic (ADR 89). The broker does not look into blocks; applications and tools do.
  *
  * <pre>
- *   block  "splashdam-rows" kind:1 ( row* | watermarks )
+ *   block  "splashdam-rows" kind:1 ( row* | writer ( position row )* | watermarks )
+ *   position  count  difference-to-the-previous-position*
  *   row    timestamp-delta  length key  length value  count ( length name  length value )*
  * </pre>
  *
@@ -30,6 +31,9 @@ public final class RowBlock {
     private final byte[] bytes;
     private final int end;
     private final Kind kind;
+    private final long writer;
+    private long[] position = {};
+    private int positionLength;
     private int rows;
     private long timestampMs;
     private int keyAt;
@@ -44,12 +48,23 @@ public final class RowBlock {
         /** Rows whose values are null or empty, because no operator reads them. */
         ROWS_WITHOUT_VALUES(2),
         /** No rows, but the watermarks of some upstream tasks. */
-        WATERMARKS(3);
+        WATERMARKS(3),
+        /** Like {@link #ROWS}, of one task and with their positions (ADR 97). */
+        ORDERED_ROWS(4),
+        ORDERED_ROWS_WITHOUT_VALUES(5);
 
         private final byte id;
 
         Kind(int id) {
             this.id = (byte) id;
+        }
+
+        public boolean hasPositions() {
+            return this == ORDERED_ROWS || this == ORDERED_ROWS_WITHOUT_VALUES;
+        }
+
+        public boolean lacksValues() {
+            return this == ROWS_WITHOUT_VALUES || this == ORDERED_ROWS_WITHOUT_VALUES;
         }
 
         /** Returns a new array with the first bytes of such a block. */
@@ -63,6 +78,7 @@ public final class RowBlock {
         this.end = end;
         this.kind = kind;
         reader.move(ByteBuffer.wrap(bytes), at, end);
+        this.writer = kind.hasPositions() ? reader.readLong() : 0;
     }
 
     /** Returns a reader before the first row, or null if the value is not a block. The bytes are not copied. */
@@ -106,6 +122,21 @@ public final class RowBlock {
         return kind;
     }
 
+    /** Returns the number of the task that has written all rows, or 0 if they have no positions. */
+    public long writer() {
+        return writer;
+    }
+
+    /** Returns an array that begins with the numbers of the row's position. It is valid until the next row. */
+    public long[] position() {
+        return position;
+    }
+
+    /** Returns how many numbers the position of the row has. */
+    public int positionLength() {
+        return positionLength;
+    }
+
     /** Returns true if there are bytes that have not been read. */
     public boolean hasRemaining() {
         return reader.position() < end;
@@ -124,6 +155,9 @@ public final class RowBlock {
         if (++rows > MAX_ROWS) {
             throw new MalformedBatchException("Expected at most " + MAX_ROWS + " rows in a block, but found more");
         }
+        if (kind.hasPositions()) {
+            readPosition();
+        }
         timestampMs += reader.readLong();
         keyLength = reader.readNullableLength();
         keyAt = reader.skip(Math.max(0, keyLength));
@@ -132,6 +166,19 @@ public final class RowBlock {
         int count = reader.readLength();
         headers = count == 0 ? List.of() : readHeaders(count);
         return true;
+    }
+
+    private void readPosition() {
+        int length = reader.readLength();
+        if (length > end - reader.position()) {
+            throw new MalformedBatchException(
+                    "Expected a position within its block, but it has " + length + " numbers");
+        }
+        position = length > position.length ? Arrays.copyOf(position, length) : position;
+        for (int i = 0; i < length; i++) {
+            position[i] = (i < positionLength ? position[i] : 0) + reader.readLong();
+        }
+        positionLength = length;
     }
 
     private List<RecordHeader> readHeaders(int count) {

@@ -128,7 +128,7 @@ public final class AppThreads {
             globalStreamThread = globalThread(openStores);
         }
         changes.record(context.clock().millis());
-        TopicWatch watch = new TopicWatch(topology, config, logClient, exchange(), this::usePlan);
+        TopicWatch watch = new TopicWatch(topology, context, this::usePlan);
         topicWatch = watch;
         changes.onTopicsCreated(context.clock().millis());
         if (isInGroup) {
@@ -263,9 +263,9 @@ public final class AppThreads {
     public Instances instances() {
         GroupLayout known = layout;
         if (known == null) {
-            TaskPlan none = new TaskPlan(List.of(), Map.of(), Map.of(), Set.of());
+
             return new Instances(
-                    topology, new GroupLayout(topology, none, config.applicationId(), topic -> 0), List.of());
+                    topology, new GroupLayout(topology, TaskPlan.EMPTY, config.applicationId(), topic -> 0), List.of());
         }
         Members sharing = members;
         return new Instances(

@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock the wall clock of punctuations and commits
  * @param waitsForCluster true if the instance connects to {@code bootstrap.servers}, which need not respond yet
  * @param chosenExchange is set when the start has read the exchange of the last run
+ * @param pipeline the other applications of its pipeline, which are set before the start
  */
 public record InstanceContext(
         AppSettings settings,
@@ -39,7 +41,8 @@ public record InstanceContext(
         AppMetrics metrics,
         InstantSource clock,
         boolean waitsForCluster,
-        AtomicReference<Exchange> chosenExchange) {
+        AtomicReference<Exchange> chosenExchange,
+        AtomicReference<List<Lifecycle>> pipeline) {
     /** Returns the context of an instance that connects to {@code bootstrap.servers}. */
     public static InstanceContext connecting(
             AppSettings settings, @Nullable KafkaClientSupplier supplier, InstantSource clock) {
@@ -53,7 +56,15 @@ public record InstanceContext(
                 KafkaCluster.at(settings.bootstrapServers(), Map.of(), clients).withSettings(settings.given());
         settings.logWarnings(cluster, supplier == null);
         return new InstanceContext(
-                settings, cluster, clients, ids, metrics(settings, ids, true), clock, true, new AtomicReference<>());
+                settings,
+                cluster,
+                clients,
+                ids,
+                metrics(settings, ids, true),
+                clock,
+                true,
+                new AtomicReference<>(),
+                new AtomicReference<>(List.of()));
     }
 
     /** Returns the context of an instance on a given log. It has built-in metrics only if its settings mention them. */
@@ -70,7 +81,8 @@ public record InstanceContext(
                 metrics(settings, ids, hasMetrics),
                 InstantSource.system(),
                 false,
-                new AtomicReference<>());
+                new AtomicReference<>(),
+                new AtomicReference<>(List.of()));
     }
 
     private static ClientIds ids(AppSettings settings, String byDefault) {

@@ -568,6 +568,13 @@ public final class Lifecycle {
         return topology;
     }
 
+    /** Lets the applications of a pipeline keep one order through the topics between them. Must be called before they start. */
+    public static void connect(List<Lifecycle> pipeline) {
+        pipeline.forEach(app -> app.context
+                .pipeline()
+                .set(pipeline.stream().filter(other -> !other.equals(app)).toList()));
+    }
+
     public InstanceContext context() {
         return context;
     }

@@ -7,8 +7,10 @@ import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +39,7 @@ final class TopicWatch implements AutoCloseable {
     private final AppSettings config;
     private final LogClient logClient;
     private final Exchange exchange;
+    private final List<Lifecycle> pipeline;
     private final long intervalMs;
     private final Consumer<Plan> onChange;
     private final Map<String, Integer> firstPartitions;
@@ -56,15 +59,11 @@ final class TopicWatch implements AutoCloseable {
      *
      * @throws StartFailure if a topic is missing
      */
-    TopicWatch(
-            ProcessorTopology topology,
-            AppSettings config,
-            LogClient logClient,
-            Exchange exchange,
-            Consumer<Plan> onChange) {
-        this.config = config;
-        this.logClient = logClient;
-        this.exchange = exchange;
+    TopicWatch(ProcessorTopology topology, InstanceContext context, Consumer<Plan> onChange) {
+        this.config = context.settings();
+        this.logClient = context.logClient();
+        this.exchange = context.exchange();
+        this.pipeline = context.pipeline().get();
         this.intervalMs = config.topicCheckIntervalMs();
         this.onChange = onChange;
         this.firstPartitions = partitions(topology, topology.subTopologies());
@@ -134,7 +133,7 @@ final class TopicWatch implements AutoCloseable {
             globalPartitions = partitions(plan.topology(), plan.topology().globals());
             ProcessorTopology topology = FoundSources.soFar(plan.topology(), config, logClient::topics);
             Map<String, Integer> partitions = partitions(topology, topology.subTopologies());
-            if (!partitions.equals(plan.sourcePartitions())) {
+            if (!partitions.equals(plan.sourcePartitions()) || hasOtherWriters()) {
                 Plan next = plan(topology, partitions);
                 expectSameOwners(next);
                 plan = next;
@@ -170,12 +169,39 @@ final class TopicWatch implements AutoCloseable {
     private Plan plan(ProcessorTopology topology, Map<String, Integer> sourcePartitions) {
         Map<String, Integer> partitions = new HashMap<>(sourcePartitions);
         ToIntFunction<String> count = topic -> partitions.computeIfAbsent(topic, logClient::partitionCount);
-        TaskPlan tasks = TaskPlan.of(topology, count, exchange).withAddedPartitions(added(sourcePartitions));
+        TaskPlan tasks = TaskPlan.of(topology, count, exchange)
+                .withAddedPartitions(added(sourcePartitions))
+                .withOrder(order(topology), count);
         createRepartitionTopics(tasks);
         tasks.repartitionPartitionCounts()
                 .forEach((name, planned) -> partitions.put(Exchange.physical(config.applicationId(), name), planned));
         return new Plan(
                 topology, tasks, new GroupLayout(topology, tasks, config.applicationId(), count), sourcePartitions);
+    }
+
+    private OrderPlan order(ProcessorTopology topology) {
+        if (!config.keepsOrder(exchange)) {
+            return OrderPlan.ARRIVAL;
+        }
+        List<OrderPlan.Application> all = new ArrayList<>();
+        all.add(new OrderPlan.Application(config.applicationId(), topology));
+        for (Lifecycle other : pipeline) {
+            AppSettings settings = other.context().settings();
+            if (settings.keepsOrder(other.context().exchange())) {
+                all.add(new OrderPlan.Application(
+                        settings.applicationId(), FoundSources.soFar(other.topology(), settings, logClient::topics)));
+            }
+        }
+        return new OrderPlan(config.applicationId(), exchange == Exchange.LOCAL, all);
+    }
+
+    /** Returns true if another application of the pipeline now has more tasks before this one. */
+    private boolean hasOtherWriters() {
+        TaskPlan tasks = plan.tasks();
+        return !pipeline.isEmpty()
+                && !tasks.withOrder(tasks.order(), logClient::partitionCount)
+                        .upstreamTasks()
+                        .equals(tasks.upstreamTasks());
     }
 
     private Set<TopicPartition> added(Map<String, Integer> sourcePartitions) {

@@ -4,6 +4,7 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.DerivedRecordNumbers;
+import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.OperatorFailureHandler;
@@ -11,6 +12,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskThread;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.errors.AsyncFailure;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncMapper;
@@ -40,6 +42,9 @@ public final class AsyncOperator implements DeferringOperator {
     private final @Nullable Codec<?> keySerde;
     private final CallOrder<Call> order;
     private final CompletionQueue completions;
+
+    /** Null if no later operator needs the results in the order of their records. */
+    private final Sequencer.@Nullable Gate gate;
     // Insertion order is also deadline order, because all attempts have the same timeout.
     private final Set<Attempt> inFlight = new LinkedHashSet<>();
     private final Queue<Call> pausing = new PriorityQueue<>(Comparator.comparingLong(call -> call.retryMs));
@@ -61,6 +66,7 @@ public final class AsyncOperator implements DeferringOperator {
         this.keySerde = keySerde == null ? null : context.keyCodec(context.name(), keySerde);
         this.order = new CallOrder<>(config.order(), config.maxInFlight());
         this.completions = new CompletionQueue(thread);
+        this.gate = context.gateBehind();
     }
 
     /**
@@ -70,12 +76,23 @@ public final class AsyncOperator implements DeferringOperator {
      */
     public static OperatorFactory of(
             AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper, Async config, @Nullable Serde<?> keySerde) {
-        return context -> new AsyncOperator(context, mapper, config, keySerde);
+        return new OperatorFactory() {
+            @Override
+            public Operator create(OperatorContext context) {
+                return new AsyncOperator(context, mapper, config, keySerde);
+            }
+
+            @Override
+            public boolean isAsynchronous() {
+                return true;
+            }
+        };
     }
 
     @Override
     public void process(Row in) {
         Call call = new Call(in, parts.next(in));
+        call.ticket = gate == null ? null : gate.reserve();
         call.at(order.add(call, identity(in, call)));
         begin();
     }
@@ -128,7 +145,7 @@ public final class AsyncOperator implements DeferringOperator {
         }
         boolean hasForwarded = false;
         for (Call call = order.pollFinished(); call != null; call = order.pollFinished()) {
-            forward(call);
+            finish(call);
             hasForwarded = true;
         }
         begin();
@@ -181,6 +198,14 @@ public final class AsyncOperator implements DeferringOperator {
         boolean isAsyncFailure = failure instanceof AsyncFailure;
         return new AsyncFailure(
                 (isAsyncFailure ? failure.getMessage() : failure.toString()) + tries, isAsyncFailure ? null : failure);
+    }
+
+    private void finish(Call call) {
+        if (call.ticket == null) {
+            forward(call);
+        } else {
+            call.ticket.complete(() -> forward(call));
+        }
     }
 
     private void forward(Call call) {

@@ -4,6 +4,7 @@ import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.kstream.AsyncCall;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ final class Call {
     private final Row row;
 
     private @Nullable QueuedCall<Call> place;
+    Sequencer.@Nullable Ticket ticket;
 
     // The running attempt, or the last one.
     @Nullable

@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableTransform;
 import io.splashdam.streams.engine.processor.TransformerContext;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.StoreSerdes;
@@ -180,7 +181,10 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
             return new DslTable<>(graph, name, keys, values, null, TableOrigin.mapped(origin, mapper, demand));
         }
         StoredTable table = StoredTable.of(materialized.named().name(), materialized, keys, values);
-        graph.addProcessor(name, node, TableMap.stored(table.kept(), mapper, isDropping, demand));
+        graph.addProcessor(
+                name,
+                node,
+                TableMap.stored(table.kept(), mapper, isDropping, demand).withOrderUse(OrderUse.CONVERGES));
         table.addTo(graph, name);
         return new DslTable<>(
                 graph,

@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.operator.foreignkey.SubscriptionReceiver;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionResponse;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionSender;
 import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -117,11 +118,23 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
                 .addStore(
                         new StoreSpec(store, ValueLayout.TIMESTAMPED, true),
                         new StoreSerdes(right.keySerde(), SubscriptionMessage.MessageSerde.INSTANCE));
-        graph.add(new ProcessorNode(receive, List.of(askingSource), SubscriptionReceiver.of(join), List.of(store)));
+        graph.add(new ProcessorNode(
+                receive,
+                List.of(askingSource),
+                SubscriptionReceiver.of(join).withOrderUse(OrderUse.CONVERGES),
+                List.of(store)));
         TableView foreign = right.origin().view();
-        graph.add(new ProcessorNode(answer, List.of(receive), SubscriptionJoin.of(join, foreign), foreign.stores()));
+        graph.add(new ProcessorNode(
+                answer,
+                List.of(receive),
+                SubscriptionJoin.of(join, foreign).withOrderUse(OrderUse.CONVERGES),
+                foreign.stores()));
         graph.builder().join(answer, askingSource, right.node());
-        graph.add(new ProcessorNode(change, List.of(right.node()), ForeignTableJoin.of(join), List.of(store)));
+        graph.add(new ProcessorNode(
+                change,
+                List.of(right.node()),
+                ForeignTableJoin.of(join).withOrderUse(OrderUse.CONVERGES),
+                List.of(store)));
         return result(join, named, List.of(answer, change), materialized);
     }
 
@@ -138,7 +151,8 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
         String resolve = graph.name(
                 named, "-subscription-response-resolver", "KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-RESOLVER-PROCESSOR-");
         TableView own = left.origin().view();
-        graph.add(new ProcessorNode(resolve, List.of(source), ResponseJoin.of(join, own), own.stores()));
+        graph.add(new ProcessorNode(
+                resolve, List.of(source), ResponseJoin.of(join, own).withOrderUse(OrderUse.CONVERGES), own.stores()));
         graph.builder().join(resolve, source, left.node());
         String result = graph.name(named, "-result", OUTPUT);
         Serde<K> keys = materialized.keySerde() != null ? materialized.keySerde() : left.keySerde();

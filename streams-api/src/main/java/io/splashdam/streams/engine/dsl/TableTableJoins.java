@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.operator.join.TableTableJoin;
 import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableSource;
 import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
@@ -75,14 +76,21 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
         kept.requireStore();
         StoredTable table = StoredTable.of(store, materialized, keys, values);
         TableOrigin origin = TableOrigin.stored(table.kept(), table.shape(), kept);
-        addMerge(merge, joinThis, joinOther, TableSource.ofChanges(table.kept(), kept));
+        addMerge(
+                merge,
+                joinThis,
+                joinOther,
+                TableSource.ofChanges(table.kept(), kept).withOrderUse(OrderUse.CONVERGES));
         table.addTo(graph, merge);
         return new DslTable<>(graph, merge, keys, values, store, origin.askingToo(joined));
     }
 
     private void addSide(String name, String parent, TableView other, boolean isLeft, TableRequirements demand) {
         graph.add(new ProcessorNode(
-                name, List.of(parent), TableTableJoin.of(other, join, isLeft, demand), other.stores()));
+                name,
+                List.of(parent),
+                TableTableJoin.of(other, join, isLeft, demand).withOrderUse(OrderUse.CONVERGES),
+                other.stores()));
     }
 
     private void addMerge(String name, String joinThis, String joinOther, OperatorFactory factory) {

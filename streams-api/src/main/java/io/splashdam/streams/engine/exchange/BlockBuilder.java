@@ -5,6 +5,7 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.engine.time.Position;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
@@ -13,22 +14,43 @@ import org.jspecify.annotations.Nullable;
 /** Collects rows in the format that {@link RowBlock} reads. */
 final class BlockBuilder {
     private static final int MAX_LENGTH_BYTES = 5;
-    private static final int MAX_TIMESTAMP_BYTES = 10;
+    private static final int MAX_NUMBER_BYTES = 10;
 
     private final ByteSink bytes = new ByteSink(0);
     private final int prefixBytes;
+
+    /** The position of the next row, which its task changes. Null if rows have none. */
+    private final @Nullable Position position;
+
+    private final Position lastPosition = new Position();
     private long lastTimestampMs;
     private int rows;
 
     BlockBuilder(RowBlock.Kind kind) {
+        this(kind, 0, null);
+    }
+
+    BlockBuilder(boolean hasValues) {
+        this(hasValues ? RowBlock.Kind.ROWS : RowBlock.Kind.ROWS_WITHOUT_VALUES);
+    }
+
+    BlockBuilder(boolean hasValues, long writer, Position position) {
+        this(hasValues ? RowBlock.Kind.ORDERED_ROWS : RowBlock.Kind.ORDERED_ROWS_WITHOUT_VALUES, writer, position);
+    }
+
+    private BlockBuilder(RowBlock.Kind kind, long writer, @Nullable Position position) {
         byte[] prefix = kind.prefix();
-        prefixBytes = prefix.length;
-        bytes.write(prefix, 0, prefixBytes);
+        bytes.write(prefix, 0, prefix.length);
+        if (position != null) {
+            bytes.writeVarlong(writer);
+        }
+        this.prefixBytes = bytes.size();
+        this.position = position;
     }
 
     /** Returns a size that a row does not exceed in a block. */
-    static long maxBytesOf(Row serialized) {
-        long size = MAX_TIMESTAMP_BYTES
+    long maxBytesOf(Row serialized) {
+        long size = MAX_NUMBER_BYTES * (position == null ? 1L : 2L + position.length())
                 + 3L * MAX_LENGTH_BYTES
                 + serialized.key().length()
                 + serialized.value().length();
@@ -41,6 +63,13 @@ final class BlockBuilder {
     }
 
     BlockBuilder add(Row serialized) {
+        if (position != null) {
+            bytes.writeVarlong(position.length());
+            for (int i = 0; i < position.length(); i++) {
+                bytes.writeVarlong(position.number(i) - lastPosition.number(i));
+            }
+            lastPosition.set(position);
+        }
         bytes.writeVarlong(serialized.timestampMs() - lastTimestampMs);
         lastTimestampMs = serialized.timestampMs();
         write(serialized.key());
@@ -76,6 +105,7 @@ final class BlockBuilder {
 
     void clear() {
         bytes.truncate(prefixBytes);
+        lastPosition.clear();
         lastTimestampMs = 0;
         rows = 0;
     }

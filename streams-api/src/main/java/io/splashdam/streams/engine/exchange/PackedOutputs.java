@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.exchange;
 
 import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.time.Position;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -9,6 +10,9 @@ public final class PackedOutputs implements Outputs {
     private final Outputs outputs;
     private final Map<String, Boolean> hasValues;
     private final Map<String, PackedTopic> topics = new HashMap<>();
+    private final Map<Writer, PackedTopic> ofWriters = new HashMap<>();
+
+    private record Writer(String topic, long number) {}
 
     /** @param hasValues for each packed topic, by its name in the log: false if no operator reads its values */
     public PackedOutputs(Outputs outputs, Map<String, Boolean> hasValues) {
@@ -23,7 +27,18 @@ public final class PackedOutputs implements Outputs {
 
     PackedTopic packed(String topic) {
         return topics.computeIfAbsent(
-                topic, any -> new PackedTopic(outputs.topic(topic), hasValues.getOrDefault(topic, true)));
+                topic,
+                any -> new PackedTopic(
+                        outputs.topic(topic), () -> new BlockBuilder(hasValues.getOrDefault(topic, true))));
+    }
+
+    @Override
+    public Outputs.TopicOutput topic(String topic, long writer, Position position) {
+        boolean withValues = hasValues.getOrDefault(topic, true);
+        PackedTopic packed =
+                new PackedTopic(outputs.topic(topic), () -> new BlockBuilder(withValues, writer, position));
+        ofWriters.put(new Writer(topic, writer), packed);
+        return packed;
     }
 
     @Override
@@ -34,5 +49,7 @@ public final class PackedOutputs implements Outputs {
     /** Sends the blocks that are not full. Must be called before each commit. */
     public void flush() {
         topics.values().forEach(PackedTopic::flush);
+        // A block for each task and partition would keep much memory.
+        ofWriters.values().forEach(PackedTopic::flushAndRelease);
     }
 }

@@ -6,17 +6,19 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/** Packs the rows that the tasks of a thread send to a repartition topic into one block for each partition. */
+/** Packs rows for a repartition topic into one block for each partition. Rows with positions are those of one task, and others those of a thread. */
 final class PackedTopic implements Outputs.TopicOutput {
     private static final int MAX_BLOCK_BYTES = 15 << 10;
 
     private final Outputs.TopicOutput topic;
-    private final RowBlock.Kind kind;
-    private final BlockBuilder[] blocks;
+    private final Supplier<BlockBuilder> factory;
+    private final BlockBuilder empty;
+    private final @Nullable BlockBuilder[] blocks;
     private final Row record = Row.reusable();
 
     /** A larger row gets a block of its own, which the topic may refuse. */
@@ -24,17 +26,18 @@ final class PackedTopic implements Outputs.TopicOutput {
 
     private final int maxBlockBytes;
 
-    PackedTopic(Outputs.TopicOutput topic, boolean hasValues) {
+    PackedTopic(Outputs.TopicOutput topic, Supplier<BlockBuilder> factory) {
         this.topic = topic;
-        this.kind = hasValues ? RowBlock.Kind.ROWS : RowBlock.Kind.ROWS_WITHOUT_VALUES;
+        this.factory = factory;
+        this.empty = factory.get();
         this.blocks = new BlockBuilder[topic.partitionCount()];
-        Arrays.setAll(blocks, partition -> new BlockBuilder(kind));
+
         int accepted = MAX_BLOCK_BYTES;
         while (accepted > 0 && topic.refusal(record(new byte[accepted], accepted)) != null) {
             accepted /= 2;
         }
         this.maxBlockBytes = accepted;
-        this.maxRowBytes = accepted - kind.prefix().length;
+        this.maxRowBytes = accepted - empty.bytes().size();
     }
 
     @Override
@@ -44,13 +47,17 @@ final class PackedTopic implements Outputs.TopicOutput {
 
     @Override
     public @Nullable RuntimeException refusal(Row serialized) {
-        return BlockBuilder.maxBytesOf(serialized) > maxRowBytes ? topic.refusal(alone(serialized)) : null;
+        return empty.maxBytesOf(serialized) > maxRowBytes ? topic.refusal(alone(serialized)) : null;
     }
 
     @Override
     public void append(int partition, Row serialized) {
         BlockBuilder block = blocks[partition];
-        long rowBytes = BlockBuilder.maxBytesOf(serialized);
+        if (block == null) {
+            block = factory.get();
+            blocks[partition] = block;
+        }
+        long rowBytes = empty.maxBytesOf(serialized);
         if (block.rows() == RowBlock.MAX_ROWS || block.bytes().size() + rowBytes > maxBlockBytes) {
             send(partition);
         }
@@ -69,7 +76,7 @@ final class PackedTopic implements Outputs.TopicOutput {
     /** Only a row with a block of its own can be skipped. The handler gets the row instead of the block. */
     @Override
     public void append(int partition, Row serialized, RefusalHandler handler) {
-        if (BlockBuilder.maxBytesOf(serialized) <= maxRowBytes) {
+        if (empty.maxBytesOf(serialized) <= maxRowBytes) {
             append(partition, serialized);
             return;
         }
@@ -92,6 +99,11 @@ final class PackedTopic implements Outputs.TopicOutput {
         }
     }
 
+    void flushAndRelease() {
+        flush();
+        Arrays.fill(blocks, null);
+    }
+
     /** Sends a block to each partition, behind the collected rows. */
     void broadcast(byte[] block) {
         for (int partition = 0; partition < blocks.length; partition++) {
@@ -102,14 +114,14 @@ final class PackedTopic implements Outputs.TopicOutput {
 
     private void send(int partition) {
         BlockBuilder block = blocks[partition];
-        if (block.rows() > 0) {
+        if (block != null && block.rows() > 0) {
             topic.append(partition, record(block.bytes().array(), block.bytes().size()));
             block.clear();
         }
     }
 
     private Row alone(Row serialized) {
-        ByteSink block = new BlockBuilder(kind).add(serialized).bytes();
+        ByteSink block = factory.get().add(serialized).bytes();
         return record(block.array(), block.size());
     }
 

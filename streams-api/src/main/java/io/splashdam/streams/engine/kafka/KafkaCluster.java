@@ -430,18 +430,29 @@ public final class KafkaCluster implements LogClient {
         return admin.groups();
     }
 
+    @Override
+    public Map<TopicPartition, Commit> latestCommits(String applicationId) {
+        return commits(applicationId, false);
+    }
+
     private Map<TopicPartition, Long> offsets(String applicationId, boolean isStable) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        commits(applicationId, isStable).forEach((partition, commit) -> offsets.put(partition, commit.offset()));
+        return offsets;
+    }
+
+    private Map<TopicPartition, Commit> commits(String applicationId, boolean isStable) {
         Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> found = admin.callOrNull(
                 "reading the offsets of group " + applicationId,
                 client -> client.listConsumerGroupOffsets(
                                 applicationId, new ListConsumerGroupOffsetsOptions().requireStable(isStable))
                         .partitionsToOffsetAndMetadata(),
                 GroupIdNotFoundException.class);
-        Map<TopicPartition, Long> offsets = new HashMap<>();
+        Map<TopicPartition, Commit> offsets = new HashMap<>();
         if (found != null) {
             found.forEach((partition, offset) -> {
                 if (offset != null) {
-                    offsets.put(KafkaOffsets.fromKafka(partition), offset.offset());
+                    offsets.put(KafkaOffsets.fromKafka(partition), new Commit(offset.offset(), offset.metadata()));
                 }
             });
         }

@@ -119,6 +119,21 @@ class KafkaSource implements RecordSource {
     }
 
     @Override
+    public void seek(TopicPartition partition, long offset) {
+        org.apache.kafka.common.TopicPartition kafkaPartition = KafkaOffsets.toKafka(partition);
+        if (assigned.containsKey(kafkaPartition)) {
+            slices.discard(partition);
+            fetched.removeIf(records -> records.partition().equals(kafkaPartition));
+            assign(partition, offset);
+        }
+    }
+
+    @Override
+    public boolean knowsCurrentEnds() {
+        return false;
+    }
+
+    @Override
     public @Nullable SourceBatch poll(long timeoutMs) {
         SourceBatch batch = next();
         if (batch == null) {

@@ -43,6 +43,11 @@ final class RecordConverter {
         return isEmpty;
     }
 
+    /** Discards the records that have not been converted, if they are of this partition. */
+    void discard(TopicPartition of) {
+        isEmpty |= partition.equals(of);
+    }
+
     /**
      * Returns the next records, or null if all have been converted. The result can be empty, for example after a
      * transaction marker. It then only advances the position.

@@ -4,6 +4,7 @@ import io.splashdam.state.RawStore;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.SharedStore;
+import io.splashdam.streams.engine.time.Sequencer;
 import java.io.File;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -76,6 +77,9 @@ public interface OperatorContext {
 
     /** Returns the thread that runs the task. */
     TaskThread thread();
+
+    /** Returns the gate at which the results of the node's asynchronous calls wait for their turn, or null if they need not. */
+    Sequencer.@Nullable Gate gateBehind();
 
     /**
      * Returns the handler for exceptions that the user's code throws while it processes a record other than the current

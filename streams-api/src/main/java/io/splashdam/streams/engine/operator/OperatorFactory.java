@@ -33,6 +33,27 @@ public interface OperatorFactory extends OperatorSpec {
         };
     }
 
+    /** Returns a factory that differs from this one in its {@link #orderUse}. This one must not be custom. */
+    default OperatorFactory withOrderUse(OrderUse use) {
+        OperatorFactory plain = this;
+        return new OperatorFactory() {
+            @Override
+            public Operator create(OperatorContext context) {
+                return plain.create(context);
+            }
+
+            @Override
+            public boolean runsUserCode() {
+                return plain.runsUserCode();
+            }
+
+            @Override
+            public OrderUse orderUse() {
+                return use;
+            }
+        };
+    }
+
     /** Returns true if the operator runs the user's code, whose exceptions go to an {@link OperatorFailureHandler}. */
     default boolean runsUserCode() {
         return true;

@@ -81,9 +81,14 @@ public final class Origin {
         return partition != read ? NO_OFFSET : row < 0 ? readOffset : offsetOfRow(readOffset, row);
     }
 
-    /** Returns the offset that functions see for a row of a block. They may rely on offsets being unique and rising. */
+    /** Returns the offset that functions see for a row of a block. It is unique, and rises for each writer. */
     public static long offsetOfRow(long blockOffset, int index) {
         return blockOffset * RowBlock.MAX_ROWS + index;
+    }
+
+    /** Returns the offset of the block of a row; the inverse of {@link #offsetOfRow}. */
+    public static long blockOfRow(long row) {
+        return row / RowBlock.MAX_ROWS;
     }
 
     /**

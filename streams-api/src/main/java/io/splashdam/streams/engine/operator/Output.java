@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.streams.engine.metrics.OperatorMeter;
+import io.splashdam.streams.engine.time.Sequencer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,7 +23,8 @@ public final class Output {
     private @Nullable Interceptor interceptor;
 
     /** @param isGuarded true if the {@link #failureHandler} handles the operator's exceptions */
-    private record Child(String name, Operator operator, OperatorMeter meter, boolean isGuarded) {}
+    private record Child(
+            String name, Operator operator, OperatorMeter meter, boolean isGuarded, Sequencer.@Nullable Gate gate) {}
 
     /** Receives the records of an output instead of its children, and passes them on with {@link #deliver}. */
     @FunctionalInterface
@@ -44,13 +46,15 @@ public final class Output {
      * Adds a child.
      *
      * @param isGuarded true if the operator runs the user's code, whose exceptions go to the failure handler
+     * @param gate lets records wait behind the asynchronous calls of other branches; null if the child has none before it
      */
-    public void add(String name, Operator operator, OperatorMeter meter, boolean isGuarded) {
+    public void add(
+            String name, Operator operator, OperatorMeter meter, boolean isGuarded, Sequencer.@Nullable Gate gate) {
         if (name.equals(excludedName)) {
             excludedChild = children.length;
         }
         children = Arrays.copyOf(children, children.length + 1);
-        children[children.length - 1] = new Child(name, operator, meter, isGuarded);
+        children[children.length - 1] = new Child(name, operator, meter, isGuarded, gate);
     }
 
     /**
@@ -144,6 +148,15 @@ public final class Output {
     }
 
     private void deliver(Row row, Child child) {
+        if (child.gate == null || child.gate.isOpen()) {
+            process(row, child);
+        } else {
+            Row copy = row.copy();
+            child.gate.reserve().complete(() -> process(copy, child));
+        }
+    }
+
+    private void process(Row row, Child child) {
         int caller = child.meter.enterWithRecord();
         try {
             child.operator.process(row);

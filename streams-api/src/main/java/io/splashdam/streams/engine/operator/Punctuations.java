@@ -48,6 +48,11 @@ public final class Punctuations {
         public void cancel() {
             isCancelled = true;
         }
+
+        private void advance(long nowMs) {
+            long missed = (nowMs - nextMs) / intervalMs;
+            nextMs += (missed + 1) * intervalMs;
+        }
     }
 
     /** Schedules a punctuation by stream time. {@code action} gets the current stream time. */
@@ -98,9 +103,14 @@ public final class Punctuations {
         return streamTimeMs != TaskProgress.NONE && run(byStreamTime, null, streamTimeMs);
     }
 
-    /** Does the same for one operator, whose watermark has advanced. */
-    public boolean runByWatermark(String operator, long watermarkMs) {
-        return run(byStreamTime, operator, watermarkMs);
+    /** Does the same for one operator, which has a time of its own. */
+    public boolean runByStreamTime(String operator, long streamTimeMs) {
+        return run(byStreamTime, operator, streamTimeMs);
+    }
+
+    /** Skips the punctuations that an earlier run has called up to a stream time. */
+    public void skipUpTo(long streamTimeMs) {
+        byStreamTime.stream().filter(each -> each.nextMs <= streamTimeMs).forEach(each -> each.advance(streamTimeMs));
     }
 
     /** Runs the punctuations that are due at a wall-clock time. Returns true if there were any. */
@@ -129,7 +139,6 @@ public final class Punctuations {
         meter.of(due.operator)
                 .run(() -> OperatorFailureHandler.run(
                         operatorFailureHandler, due.operator, () -> due.action.accept(nowMs)));
-        long missed = (nowMs - due.nextMs) / due.intervalMs;
-        due.nextMs += (missed + 1) * due.intervalMs;
+        due.advance(nowMs);
     }
 }

@@ -123,9 +123,14 @@ public final class RecordBatch {
 
     /** Adds a copy of a row of another batch. */
     public void add(RecordBatch from, int row) {
+        add(from, row, 0);
+    }
+
+    /** Adds a copy of a row of another batch, with another {@link #origin}. */
+    public void add(RecordBatch from, int row, int origin) {
         keys.addBytes(from.keys.bytes(), from.keys.at(row), from.keys.length(row));
         values.addBytes(from.values.bytes(), from.values.at(row), from.values.length(row));
-        endRow(from.timestampMs(row), 0);
+        endRow(from.timestampMs(row), origin);
         setLastHeaders(from.headers(row));
     }
 

@@ -135,4 +135,16 @@ public final class Row {
     public Row withOrigin(@Nullable Origin newOrigin) {
         return new Row(key, value, oldValue, timestampMs, headers, newOrigin, isSuperseded);
     }
+
+    /** Returns an equal row that stays valid after the operator has returned. */
+    public Row copy() {
+        return new Row(
+                key.copy(),
+                value.copy(),
+                oldValue == null ? null : oldValue.copy(),
+                timestampMs,
+                headers,
+                origin == null ? null : origin.copy(),
+                isSuperseded);
+    }
 }

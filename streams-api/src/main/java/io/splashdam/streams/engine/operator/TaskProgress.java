@@ -24,7 +24,7 @@ public final class TaskProgress {
     private final Map<String, Long> emittedMs = new TreeMap<>();
     private final OperatorTimes operatorTimes = new OperatorTimes();
     private final Map<String, LongSupplier> oldestHeldMs = new HashMap<>();
-    private final Map<String, Long> nodeWatermarksMs = new HashMap<>();
+    private final Map<String, Long> nodeTimesMs = new HashMap<>();
     private boolean hasCommitMetadata;
     private long streamTimeMs = NONE;
     private long wallClockMs;
@@ -67,9 +67,9 @@ public final class TaskProgress {
         return streamTimeMs;
     }
 
-    /** Returns the stream time that a node sees, which is its own watermark if the task uses watermarks. */
+    /** Returns the stream time that a node sees. Nodes behind asynchronous calls or with watermarks have their own. */
     public long streamTimeMs(String node) {
-        return watermarks == null ? streamTimeMs : nodeWatermarksMs.getOrDefault(node, NONE);
+        return nodeTimesMs.getOrDefault(node, watermarks == null ? streamTimeMs : NONE);
     }
 
     /**
@@ -97,9 +97,9 @@ public final class TaskProgress {
         return oldestHeldMs.getOrDefault(node, () -> HeldTimes.NOTHING).getAsLong();
     }
 
-    /** Sets the watermark of a node. */
-    public void onWatermark(String node, long watermarkMs) {
-        nodeWatermarksMs.put(node, watermarkMs);
+    /** Gives a node a time of its own. */
+    public void setStreamTime(String node, long timeMs) {
+        nodeTimesMs.put(node, timeMs);
     }
 
     /** Advances stream time to the earliest watermark of the task's nodes. */

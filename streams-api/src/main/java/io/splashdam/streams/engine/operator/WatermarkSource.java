@@ -48,6 +48,11 @@ public final class WatermarkSource implements Operator {
             public boolean runsUserCode() {
                 return false;
             }
+
+            @Override
+            public OrderUse orderUse() {
+                return OrderUse.NONE;
+            }
         };
     }
 

@@ -47,6 +47,16 @@ public final class ProcessorWrapping {
         public boolean joinsWithTable() {
             return plain.joinsWithTable();
         }
+
+        @Override
+        public OrderUse orderUse() {
+            return plain.orderUse();
+        }
+
+        @Override
+        public boolean isAsynchronous() {
+            return plain.isAsynchronous();
+        }
     }
 
     /** Creates the wrapping of one topology. {@code wrapper} is null if it has none. */

@@ -94,7 +94,7 @@ final class CommitCycle {
     void flush() {
         for (int stage = 0; stage < flushStages; stage++) {
             for (Task task : tasks) {
-                task.flush(stage);
+                task.flush(stage, drainLocalPartitions);
                 drainLocalPartitions.run();
             }
         }

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.Merge;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.Collection;
@@ -9,13 +10,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tasks whose input records are ordered by time together: a single task, or all tasks that exchange records in memory.
- * They wait at their sources and never in an exchange, so a cycle of exchanges cannot block them.
+ * Tasks whose input records are merged together: a single task, or all tasks that exchange records in memory. They wait
+ * at their sources and never in an exchange, so a cycle of exchanges cannot block them.
  *
  * <p>Owned by the stream thread.
  */
@@ -30,18 +30,21 @@ final class ConnectedTasks {
     private final boolean hasSeveralInputs;
     private final boolean isExchanging;
     private final Collection<Task> tasks;
-    private final Function<List<InputQueue>, InputOrder> orders;
-    private InputOrder order;
+    private Merge<Lane> merge = new Merge<>(List.of());
+    private int laneCount;
+    private Predicate<Lane> isIncluded = lane -> true;
+    private boolean isWaiting;
 
     /**
      * @param tasks upstream tasks first
      * @param isLocal returns true if a topic is replaced by in-memory partitions
+     * @param isWaiting false if only the records that have been read are ordered
      */
     ConnectedTasks(
             Map<Task, SubTopology> tasks,
             Predicate<String> isLocal,
             Collection<InputQueue> allQueues,
-            Function<List<InputQueue>, InputOrder> orders) {
+            boolean isWaiting) {
         boolean isAnyInterleaving = false;
         boolean hasAnySeveralInputs = false;
         for (Map.Entry<Task, SubTopology> each : tasks.entrySet()) {
@@ -68,8 +71,7 @@ final class ConnectedTasks {
                 .sorted(Comparator.comparing(queue -> !joining.contains(queue.task())))
                 .toList();
         this.tasks = tasks.keySet();
-        this.orders = orders;
-        this.order = orders.apply(queues);
+        this.isWaiting = isWaiting;
     }
 
     List<InputQueue> queues() {
@@ -81,29 +83,36 @@ final class ConnectedTasks {
         return tasks;
     }
 
-    InputOrder order() {
-        return order;
+    /** Must be called before {@link #next} if records or promises were added, or time has passed. */
+    void refresh() {
+        int count = 0;
+        for (InputQueue queue : queues) {
+            count += queue.lanes().size();
+            queue.checkEmpty();
+        }
+        if (count != laneCount) {
+            laneCount = count;
+            merge = new Merge<>(queues.stream()
+                    .flatMap(queue -> queue.lanes().stream())
+                    .filter(isIncluded)
+                    .toList());
+        }
+        merge.refresh();
     }
 
     /**
      * Leaves out all records but those whose results a worker has computed. These wait for older records only if a task
-     * depends on stream time, because the older ones would be late in the next run.
+     * depends on their order.
      */
-    void keepOnlyComputed() {
-        List<InputQueue> computed =
-                queues.stream().filter(InputQueue::hasWorker).toList();
-        order = tasks.stream().anyMatch(Task::dependsOnStreamTime)
-                ? orders.apply(computed)
-                : new InputOrder(computed, InputOrder.NEVER_WAIT, partition -> true);
+    void keepOnlyComputed(boolean isOrdered) {
+        isIncluded = Lane::hasWorker;
+        laneCount = -1;
+        isWaiting &= isOrdered || tasks.stream().anyMatch(Task::dependsOnStreamTime);
     }
 
-    boolean isExchanging() {
-        return isExchanging;
-    }
-
-    /** Returns true if a task has several inputs, whose order decides its results. */
-    boolean hasSeveralInputs() {
-        return hasSeveralInputs;
+    /** Returns true if workers may run the stateless tasks. */
+    boolean allowsWorkers() {
+        return isExchanging && !hasSeveralInputs && queues.stream().noneMatch(InputQueue::isSplit);
     }
 
     /**
@@ -114,16 +123,19 @@ final class ConnectedTasks {
         return isInterleaving || (!joining.isEmpty() && joining.contains(queue.task()));
     }
 
-    /**
-     * Returns the queue whose record is next. Null if there is none, or if a task holds too many asynchronous calls.
-     */
+    /** Returns the lane whose record is next. Null if there is none, or if a task holds too many asynchronous calls. */
     @Nullable
-    InputQueue next() {
+    Lane next() {
         for (int i = 0; i < deferring.size(); i++) {
             if (deferring.get(i).isSaturated()) {
                 return null;
             }
         }
-        return order.next();
+        return isWaiting ? merge.next() : merge.first();
+    }
+
+    /** Returns the lanes for which the earliest record waits. */
+    List<Lane> awaited() {
+        return isWaiting ? merge.awaited() : List.of();
     }
 }

@@ -101,7 +101,7 @@ final class DownstreamTimes {
                         .forEach(each -> each.operatorTimes().resume(name.substring(operatorAt), timeMs));
             }
         });
-        return new CommitMetadata(committed.partitionTimeMs(), ofStores);
+        return committed.withEntries(ofStores);
     }
 
     /** Distributes the tasks over the inputs, which are read from these offsets. */
@@ -142,6 +142,6 @@ final class DownstreamTimes {
         }
         Map<String, Long> timesMs = new TreeMap<>(own.emittedMs());
         timesMs.putAll(carrier.timesMs);
-        return new CommitMetadata(own.partitionTimeMs(), timesMs);
+        return own.withEntries(timesMs);
     }
 }

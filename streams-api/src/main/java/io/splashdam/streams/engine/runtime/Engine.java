@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -121,7 +122,7 @@ public final class Engine implements AutoCloseable {
         Map<TopicPartition, Long> start = startOffsets.of(wiring.inputs(), committed, taskRunner.nowMs());
         commitOffsets.onStarted(start, committed, isReset ? start : startOffsets.chosenByTime(start, committed));
         wiring.downstreamTimes().start(start);
-        wiring.onReading(start);
+        wiring.onReading(start, committed);
         return start;
     }
 
@@ -135,7 +136,7 @@ public final class Engine implements AutoCloseable {
 
     /** Waits until the workers have ended. Only the records that they have computed can then be processed. */
     public void stopWorkers() {
-        wiring.flow().stopWorkers();
+        wiring.stopWorkers();
     }
 
     /**
@@ -178,7 +179,7 @@ public final class Engine implements AutoCloseable {
         commitOffsets.onAdded(
                 restored.offsets(),
                 isReset ? restored.offsets() : startOffsets.chosenByTime(restored.offsets(), restored.committed()));
-        wiring.onReading(restored.offsets());
+        wiring.onReading(restored.offsets(), restored.committed());
         storeFlush.onChanged(restored.replayed());
         runByIds();
     }
@@ -242,9 +243,13 @@ public final class Engine implements AutoCloseable {
         wiring.flow().add(batch);
     }
 
-    /** Returns true if records have been added and not processed. */
-    boolean hasQueued() {
+    private boolean hasQueued() {
         return wiring.flow().hasQueued();
+    }
+
+    /** Returns true if records have been added and not processed, and need more than the progress of other tasks. */
+    boolean isBusy() {
+        return wiring.flow().isBusy();
     }
 
     /** Returns true if {@link #processTurn} would process a record. */
@@ -338,9 +343,10 @@ public final class Engine implements AutoCloseable {
      * @param source reports whether a partition has been read to its end, and is woken up when there are results of
      *     asynchronous calls or workers
      * @param cacheLimit limits the changes that caches hold until a commit
+     * @param roundReader runs the {@link Rounds}
      */
-    void attach(RecordSource source, WorkLimit cacheLimit) {
-        taskRunner.attach(source, cacheLimit);
+    void attach(RecordSource source, WorkLimit cacheLimit, Executor roundReader) {
+        taskRunner.attach(source, cacheLimit, roundReader);
         source.setOutOfRangePolicy(startOffsets.outOfRange(taskRunner::nowMs, () -> isOutdated = true));
     }
 
@@ -388,9 +394,14 @@ public final class Engine implements AutoCloseable {
         return taskRunner.deferred().dueInMs();
     }
 
-    /** Returns the partitions from which no more records should be read for now, because their queues are full. */
-    Set<TopicPartition> partitionsToPause() {
-        return wiring.flow().fullPartitions();
+    /** Must be called before each poll; see {@link RecordFlow#prepareRead}. Returns the partitions to pause. */
+    Set<TopicPartition> prepareRead() {
+        return wiring.flow().prepareRead();
+    }
+
+    /** Returns the time in milliseconds after which {@link #prepareRead} must be called again at the latest. */
+    long readDueInMs() {
+        return wiring.flow().roundDueInMs();
     }
 
     /** Returns true if there is something to commit. */

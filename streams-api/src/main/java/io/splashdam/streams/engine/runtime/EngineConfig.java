@@ -36,6 +36,9 @@ public record EngineConfig(
         CacheSize cache,
         long maxCommitBytes) {
 
+    public static final long DEFAULT_MAX_AHEAD_MS = 3_600_000;
+    public static final long DEFAULT_WAITING_BYTES = 32 << 20;
+
     /** Returns a copy with other exception handlers. */
     public EngineConfig withHandlers(ExceptionHandlers others) {
         return new EngineConfig(
@@ -100,6 +103,16 @@ public record EngineConfig(
     /** Returns {@code max.task.idle.ms}: how long a task waits for an empty partition. */
     public long maxTaskIdleMs() {
         return number(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, 0);
+    }
+
+    /** Returns {@code timestamp.ahead.max.ms}: a timestamp that is further ahead of the wall clock advances no time. */
+    public long maxTimestampAheadMs() {
+        return number("timestamp.ahead.max.ms", DEFAULT_MAX_AHEAD_MS);
+    }
+
+    /** Returns {@code exchange.buffer.bytes}: the memory of a thread for records that wait for other writers. */
+    public long maxWaitingBytes() {
+        return number("exchange.buffer.bytes", DEFAULT_WAITING_BYTES);
     }
 
     /** Returns {@code windowstore.changelog.additional.retention.ms}. */

@@ -20,6 +20,7 @@ import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskBuilder;
 import io.splashdam.streams.engine.task.TaskInput;
+import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.ExceptionHandlers;
@@ -196,7 +197,8 @@ public final class GlobalStores implements AutoCloseable {
                     name -> null,
                     () -> opener.directory(id).toFile(),
                     nowMs,
-                    new Turn());
+                    new Turn(),
+                    TaskOrder.none());
             Task task = new TaskBuilder(topology, part, 0, environment).build(stores);
             return new FilledStore(task, stores, spec.name(), positions, topicId);
         } catch (RuntimeException e) {

@@ -23,10 +23,6 @@ final class InputProgress {
         nextOffset = offset;
     }
 
-    boolean hasAdvanced() {
-        return nextOffset >= 0;
-    }
-
     /** Returns the offset to commit. */
     long nextOffset() {
         return nextOffset;

@@ -3,128 +3,168 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.splashdam.streams.engine.time.Frontier.Promise;
+import io.splashdam.streams.engine.time.MergeState;
+import io.splashdam.streams.engine.time.PositionHeader;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the records of one partition that have been read from the log, until their task processes them one by one.
+ * Holds the records of one partition that have been read from the log, in a {@link Lane} for each writer that the
+ * task has to tell apart. It commits the offset of the first record that waits, and how far each lane is beyond that.
  *
- * <p>Owned by the stream thread. If the task runs on a {@link Worker}, the queue holds the worker's results, and
- * processing a record releases its results.
+ * <p>Owned by the stream thread.
  */
 final class InputQueue {
-    private static final int MAX_SPARE_BATCHES = 8;
-    private final TopicPartition partition;
-    private final Task task;
-    private final TaskInput input;
-    private final Deque<Part> parts = new ArrayDeque<>();
-    private final Deque<SourceBatch> spare;
-    private final InputLags lags;
-    private @Nullable Worker worker;
-    private @Nullable PackedInput packed;
-    private boolean refusesBlocks;
+    /** The entry in the metadata of an offset that is committed inside a block; see {@link Origin#offsetOfRow}. */
+    private static final String NEXT_ROW = CommitMetadata.OF_INPUT + "row";
 
-    /** The offset to commit. */
-    private long position;
+    private static final long NOT_EMPTY = Long.MIN_VALUE;
+
+    private final Task task;
+    private final InputOrder order;
+    private final Reading reading;
+    private final Lanes lanes;
+
+    /** Null unless the partition has blocks. */
+    private final @Nullable Consumer<RowBlock> watermarks;
+
+    /** False if all records go to one lane. */
+    private boolean isSplit;
+
+    private CommitMetadata committed = CommitMetadata.NONE;
+
+    /** The progress of the lanes that are created now. */
+    private long firstRow;
+
+    /** The first row that has not been processed, as of the last {@link #takeProgress}. */
+    private long reportedRow;
+
+    private boolean hasMoved;
+
+    /** The records before this offset were in the log when the round {@link #knownRound} began. */
+    private long knownOffset;
+
+    private long knownRound;
+    private long emptySinceMs = NOT_EMPTY;
 
     // See EndMarks.
     private long endMark;
     private boolean isOfEarlierEnd;
 
-    /** True if the record at {@link #index} of the first part has been read. */
-    private boolean isRead;
-
-    private int index;
-    private long nextTimestampMs;
-    private long sizeBytes;
     private long partitionTimeMs = TaskProgress.NONE;
     private InputProgress progress = new InputProgress();
 
-    /** Consecutive records of a batch: those from {@link #from} to {@link #to} (exclusive). */
-    interface Part {
-        SourceBatch batch();
-
-        int from();
-
-        int to();
-
-        /** Reads a record and returns its timestamp. */
-        long read(int index);
-
-        /** Processes the record that has been read. */
-        void process(int index);
-    }
-
-    private record WholeBatch(SourceBatch batch, TaskInput input) implements Part {
-        @Override
-        public int from() {
-            return 0;
-        }
-
-        @Override
-        public int to() {
-            return batch.records().count();
-        }
-
-        @Override
-        public long read(int index) {
-            return input.read(batch.records(), index, batch.partition(), batch.offset(index));
-        }
-
-        @Override
-        public void process(int index) {
-            input.process();
-        }
-    }
-
-    /** @param spare full batches that have been processed, whose memory the queues of a thread use again */
-    InputQueue(TopicPartition partition, Task task, TaskInput input, Deque<SourceBatch> spare, InputLags lags) {
-        this.lags = lags;
-        this.spare = spare;
-        this.partition = partition;
+    /** @param watermarks receives the watermarks of a packed repartition topic; null for other topics */
+    InputQueue(Task task, InputOrder order, Reading reading, @Nullable Consumer<RowBlock> watermarks) {
         this.task = task;
-        this.input = input;
+        this.order = order;
+        this.reading = reading;
+        this.watermarks = watermarks;
+        this.lanes = new Lanes(this::newLane, watermarks);
+        this.isSplit = !order.writers().isEmpty();
+        order.writers().forEach(writer -> lanes.of(writer).promises());
+        if (!isSplit) {
+            Lane only = lanes.of(PositionHeader.NO_WRITER);
+            if (order.isOrdered() && !reading.knowsCurrentEnds()) {
+                only.promises();
+            }
+        }
+    }
+
+    private Lane newLane(long writer) {
+        TaskInput input = lanes.all().isEmpty() ? task.source(order.topic()) : task.addSource(order.topic());
+        PackedInput packed = watermarks == null ? null : new PackedInput(input, watermarks);
+        Lane lane = new Lane(this, writer, input, order.rule(writer, reading::isFuture), packed);
+        lane.startAt(new MergeState.Progress(
+                Math.max(firstRow, Origin.offsetOfRow(lanes.seenOffset(), 0)), TaskProgress.NONE));
+        return lane;
     }
 
     TopicPartition partition() {
-        return partition;
+        return order.partition();
+    }
+
+    /** Returns the name of the topic in the topology. */
+    String topic() {
+        return order.topic();
     }
 
     Task task() {
         return task;
     }
 
-    /** Continues from the metadata of the committed offset. Called before the first record. */
-    void resume(CommitMetadata committed) {
-        partitionTimeMs = committed.partitionTimeMs();
-        task.resume(input, committed);
-        endMark = EndMarks.of(committed);
+    Collection<Lane> lanes() {
+        return lanes.all();
+    }
+
+    boolean isSplit() {
+        return isSplit;
+    }
+
+    /** Continues from the metadata of the committed offset. Called before {@link #startAt}. */
+    void resume(CommitMetadata metadata) {
+        committed = metadata;
+        partitionTimeMs = metadata.partitionTimeMs();
+        task.resume(task.source(order.topic()), metadata);
+        endMark = EndMarks.of(metadata);
         isOfEarlierEnd = true;
-        if (packed != null) {
-            packed.resume(committed);
-        }
+    }
+
+    /**
+     * Sets the offset of the first record.
+     *
+     * @param isCommitted false if the offset is not the one whose metadata has been resumed
+     */
+    void startAt(long offset, boolean isCommitted) {
+        long row = committed.emittedMs().getOrDefault(NEXT_ROW, 0L);
+        firstRow = Origin.blockOfRow(row) == offset ? row : Origin.offsetOfRow(offset, 0);
+        reportedRow = firstRow;
+        lanes.startAt(offset);
+        Map<Long, MergeState.Progress> writers =
+                isCommitted ? MergeState.decode(committed.order()).writers() : Map.of();
+        writers.keySet().forEach(lanes::of);
+        // Even if the order is no longer needed, some records behind the offset have been processed.
+        isSplit |= lanes.all().size() > 1 || writers.values().stream().anyMatch(each -> each.nextRow() > firstRow);
+        var others = new MergeState.Progress(firstRow, isSplit ? TaskProgress.NONE : partitionTimeMs);
+        lanes.all().forEach(lane -> lane.startAt(writers.getOrDefault(lane.writer(), others)));
+        reading.lags().advance(partition(), offset, InputLags.UNKNOWN_TIME);
     }
 
     CommitMetadata commitMetadata(long offset) {
         CommitMetadata metadata = task.commitMetadata(partitionTimeMs);
         metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
-        return packed == null ? metadata : packed.addPosition(metadata, offset);
+        long baseRow = Origin.offsetOfRow(offset, 0);
+        if (Origin.blockOfRow(reportedRow) == offset && reportedRow > baseRow) {
+            baseRow = reportedRow;
+            metadata = metadata.with(NEXT_ROW, baseRow);
+        }
+        SortedMap<Long, MergeState.Progress> writers = new TreeMap<>();
+        for (Lane lane : lanes.all()) {
+            MergeState.Progress own = lane.progress();
+            long impliedMs = isSplit ? TaskProgress.NONE : partitionTimeMs;
+            long timeMs = order.hasLogicalTime(lane.writer()) ? own.logicalTimeMs() : impliedMs;
+            long nextRow = isSplit ? own.nextRow() : baseRow;
+            if (nextRow > baseRow || timeMs != impliedMs) {
+                writers.put(lane.writer(), new MergeState.Progress(nextRow, timeMs));
+            }
+        }
+        return metadata.withOrder(new MergeState(task.frontier(), writers).encode());
     }
 
-    /** Sets the offset of the first record. */
-    void startAt(long offset) {
-        position = offset;
-        lags.advance(partition, offset, InputLags.UNKNOWN_TIME);
-    }
-
+    /** Returns the offset to commit. */
     long position() {
-        return position;
+        return Origin.blockOfRow(reportedRow);
     }
 
     long endMark() {
@@ -140,139 +180,134 @@ final class InputQueue {
         isOfEarlierEnd = true;
     }
 
-    /** Declares the partition as one of a repartition topic. Must be called before {@link #resume}. */
-    void setExchange(Exchange exchange, Consumer<RowBlock> watermarks) {
-        packed = exchange == Exchange.PACKED ? new PackedInput(input, watermarks) : null;
-        refusesBlocks = packed == null;
-    }
-
-    /** Lets a worker thread run the task. Must be called before the first record. */
-    void runOn(Workers workers) {
-        worker = new Worker(workers, task, input);
-    }
-
-    boolean hasWorker() {
-        return worker != null;
-    }
-
     /** Adds a copy of a batch. */
-    void add(SourceBatch batch) {
-        SourceBatch copy = batch.records().isFull() && !spare.isEmpty() ? spare.pop() : new SourceBatch();
-        copy.copyFrom(batch);
-        if (isEmpty() && copy.records().count() > 0) {
-            lags.advance(partition, copy.offset(0), copy.records().timestampMs(0));
+    void add(SourceBatch batch, long maxBytes) {
+        if (isEmpty() && batch.records().count() > 0) {
+            reading.lags().advance(partition(), batch.offset(0), batch.records().timestampMs(0));
         }
-        if (packed != null) {
-            packed.add(copy);
-            return;
+        if (order.refusesBlocks()) {
+            PackedInput.expectNoBlocks(batch);
         }
-        if (refusesBlocks) {
-            PackedInput.expectNoBlocks(copy);
-        }
-        sizeBytes += sizeBytes(copy);
-        if (worker == null) {
-            parts.add(new WholeBatch(copy, input));
+        long round = batch.nextOffset() <= knownOffset ? knownRound : reading.nextRound();
+        if (isSplit) {
+            lanes.split(batch, round, maxBytes);
         } else {
-            worker.add(copy);
+            lanes.addTo(lanes.of(PositionHeader.NO_WRITER), reading.copy(batch, round));
+        }
+        hasMoved |= batch.records().count() == 0;
+        emptySinceMs = batch.records().count() > 0 ? NOT_EMPTY : emptySinceMs;
+    }
+
+    void recycle(SourceBatch batch) {
+        reading.recycle(batch);
+    }
+
+    /** Passes the promises of a round to the lanes. */
+    void onRound(long round, long endOffset, Map<Long, Promise> byWriter) {
+        if (position() >= knownOffset) {
+            knownOffset = endOffset;
+            knownRound = round + 1;
+        }
+        for (Lane lane : lanes.all()) {
+            if (lane.needsPromises()) {
+                Promise promise = byWriter.getOrDefault(lane.writer(), Promise.ofProducers(round));
+                lane.promises()
+                        .add(endOffset, order.hasLogicalTime(lane.writer()) ? promise.withoutPosition() : promise);
+            }
         }
     }
 
-    /** An empty batch counts too, so that the size tells whether the queue is empty. */
+    /** Returns true if an empty lane whose writer makes no promises need not be awaited. */
+    boolean hasNoMore(Lane lane) {
+        return isSplit ? !lanes.isBehind(lane) : reading.isReadToEnd(partition());
+    }
+
+    /** Starts the time of {@link #isIdling} if the queue is empty. */
+    void checkEmpty() {
+        if (reading.maxIdleMs() > 0
+                && emptySinceMs == NOT_EMPTY
+                && lanes.all().stream().noneMatch(Lane::hasNext)) {
+            emptySinceMs = reading.nowMs();
+        }
+    }
+
+    /** Returns true if a source partition has been empty for less than {@code max.task.idle.ms}. */
+    boolean isIdling() {
+        return reading.maxIdleMs() > 0
+                && !isSplit
+                && (emptySinceMs == NOT_EMPTY || reading.nowMs() - emptySinceMs < reading.maxIdleMs());
+    }
+
+    /**
+     * Directs the source to the records that are needed next.
+     *
+     * @param awaitedByTask the lanes for which a record of the task waits
+     * @return true if the partition has to be read although the queue may be full
+     */
+    boolean readFor(List<Lane> awaitedByTask) {
+        if (!isSplit) {
+            return false;
+        }
+        List<Lane> awaited =
+                awaitedByTask.stream().filter(lane -> lane.queue().equals(this)).toList();
+        // Without any record, nothing waits, but skipped records would never be read.
+        List<Lane> wanted = awaited.isEmpty() && lanes.sizeBytes() == 0 ? List.copyOf(lanes.all()) : awaited;
+        long offset = lanes.readFor(wanted);
+        if (offset >= 0) {
+            reading.seek(partition(), offset);
+        }
+        return !wanted.isEmpty();
+    }
+
+    /** An empty batch counts too, so that the size tells whether a lane is empty. */
     static long sizeBytes(SourceBatch batch) {
         return 1 + batch.records().sizeBytes();
     }
 
     long sizeBytes() {
-        return packed == null ? sizeBytes : sizeBytes + packed.sizeBytes();
+        return lanes.sizeBytes();
     }
 
+    /** Returns true if all records that have been read are processed. */
     boolean isEmpty() {
-        return sizeBytes() == 0;
-    }
-
-    /** Returns true if a record can be processed, and reads it. False if the queue is empty or waits for its worker. */
-    boolean hasNext() {
-        return isRead || readNext();
-    }
-
-    private boolean readNext() {
-        for (Part part = firstPart(); part != null; part = firstPart()) {
-            index = Math.max(index, part.from());
-            if (index < part.to()) {
-                nextTimestampMs = part.read(index);
-                isRead = true;
-                return true;
-            }
-            // A batch without records only advances the offset, for example past a transaction marker.
-            progress.advance(part.batch().offset(index));
-            remove(part);
-        }
-        return false;
-    }
-
-    private @Nullable Part firstPart() {
-        if (worker != null && parts.isEmpty()) {
-            Part computed = worker.poll();
-            if (computed != null) {
-                parts.add(computed);
+        for (Lane lane : lanes.all()) {
+            if (!lane.isEmpty() || lanes.isBehind(lane)) {
+                return false;
             }
         }
-        if (packed != null && parts.isEmpty() && packed.unpackNext()) {
-            parts.add(packed);
-            sizeBytes += sizeBytes(packed.batch());
-        }
-        return parts.peek();
+        return true;
     }
 
-    private void remove(Part part) {
-        parts.remove();
-        index = 0;
-        if (part.to() == part.batch().records().count()) {
-            sizeBytes -= sizeBytes(part.batch());
-            if (spare.size() < MAX_SPARE_BATCHES && part.batch().records().isFull()) {
-                spare.push(part.batch());
-            }
-        }
+    /** Called by a lane before it processes a record. */
+    void onProcessing(long offset, long timestampMs) {
+        partitionTimeMs = Math.max(partitionTimeMs, timestampMs);
+        progress.add(offset, timestampMs);
     }
 
-    /** Returns the timestamp of the next record. Requires {@link #hasNext}. */
-    long nextTimestampMs() {
-        return nextTimestampMs;
-    }
-
-    /** Processes the next record. Requires {@link #hasNext}. */
-    void processNext() {
-        Part part = parts.element();
-        int processed = index++;
-        isRead = false;
-        partitionTimeMs = Math.max(partitionTimeMs, nextTimestampMs);
-        progress.add(part.batch().offset(processed), nextTimestampMs);
-        progress.advance(part.batch().offset(index));
-        if (index == part.to()) {
-            remove(part);
-        }
-        part.process(processed);
-    }
-
-    /** Returns what has been processed since the last call, or null if the offset has not advanced. */
+    /** Returns what has been processed since the last call, or null if that is nothing. */
     @Nullable
     InputProgress takeProgress() {
-        if (!progress.hasAdvanced()) {
+        Lane first = null;
+        for (Lane lane : lanes.all()) {
+            first = first == null || lane.nextRow() < first.nextRow() ? lane : first;
+        }
+        if (first == null) {
             return null;
         }
+        // A writer without a lane may have records from the seen offset on.
+        long unseenRow = Math.max(firstRow, Origin.offsetOfRow(lanes.seenOffset(), 0));
+        long nextRow = isSplit ? Math.min(first.nextRow(), unseenRow) : first.nextRow();
+        if (nextRow == reportedRow && progress.count() == 0 && !hasMoved) {
+            return null;
+        }
+        reportedRow = nextRow;
+        hasMoved = false;
         InputProgress taken = progress;
         progress = new InputProgress();
-        position = taken.nextOffset();
+        taken.advance(position());
+        lanes.onProcessed(position());
         endMark = isOfEarlierEnd && taken.count() > 0 ? 0 : endMark;
-        lags.advance(partition, taken.nextOffset(), nextLogTimestampMs(taken));
+        reading.lags().advance(partition(), position(), first.nextLogTimestampMs(taken.maxTimestampMs()));
         return taken;
-    }
-
-    /** Returns the timestamp that the next record has in the log, or else that of a record before it. */
-    private long nextLogTimestampMs(InputProgress taken) {
-        Part part = parts.peek();
-        return part != null && part.from() < part.to()
-                ? part.batch().records().timestampMs(Math.max(index, part.from()))
-                : taken.maxTimestampMs();
     }
 }

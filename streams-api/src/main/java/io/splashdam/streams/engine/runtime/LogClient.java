@@ -168,6 +168,19 @@ public interface LogClient {
         return committedOffsets(applicationId);
     }
 
+    /** A committed offset and its metadata. */
+    record Commit(long offset, String metadata) {}
+
+    /** Returns {@link #latestCommittedOffsets} with their metadata, which may be of a later commit. */
+    default Map<TopicPartition, Commit> latestCommits(String applicationId) {
+        Map<TopicPartition, Long> offsets = latestCommittedOffsets(applicationId);
+        Map<TopicPartition, String> metadata = committedMetadata(applicationId, offsets.keySet());
+        Map<TopicPartition, Commit> commits = new HashMap<>();
+        offsets.forEach((partition, offset) ->
+                commits.put(partition, new Commit(offset, metadata.getOrDefault(partition, ""))));
+        return commits;
+    }
+
     /**
      * Returns the committed offsets of those partitions that no open transaction can change. The value is empty if the
      * group has not committed an offset of the partition.

@@ -81,7 +81,7 @@ final class OffsetMetadata {
     private static CommitMetadata withoutOperatorTimes(CommitMetadata metadata) {
         Map<String, Long> others = new TreeMap<>(metadata.emittedMs());
         others.keySet().removeIf(name -> name.contains(OperatorTimes.PREFIX));
-        return new CommitMetadata(metadata.partitionTimeMs(), others);
+        return metadata.withEntries(others);
     }
 
     /** Returns the metadata for these offsets. Empty if the log keeps none. */
@@ -121,8 +121,7 @@ final class OffsetMetadata {
                 excess -= (Integer.BYTES + name.length() + Long.BYTES) / 3 * 4;
             }
         }
-        return stamps.add(partition, offset, new CommitMetadata(times.partitionTimeMs(), kept))
-                .encode();
+        return stamps.add(partition, offset, times.withEntries(kept)).encode();
     }
 
     /** Called when no task reads these partitions any longer. */

@@ -4,9 +4,10 @@ import io.splashdam.broker.record.RowBlock;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.RecordBatch;
-import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.TaskInput;
+import io.splashdam.streams.engine.time.Position;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.function.Consumer;
 import org.apache.kafka.common.header.Header;
@@ -14,12 +15,9 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unpacks the blocks of one partition of a repartition topic, one at a time. All rows of a block have its offset, so a
- * commit inside a block contains the number of the next row too. Owned by the stream thread.
+ * Unpacks the blocks of a {@link Lane}, one at a time. Owned by the stream thread.
  */
-final class PackedInput implements InputQueue.Part {
-    /** The entry in the metadata of an offset; see {@link Origin#offsetOfRow}. */
-    private static final String NEXT_ROW = CommitMetadata.OF_INPUT + "row";
+final class PackedInput implements Lane.Part {
 
     private final TaskInput input;
     private final Consumer<RowBlock> watermarks;
@@ -28,7 +26,11 @@ final class PackedInput implements InputQueue.Part {
     private long sizeBytes;
     private int nextRecord;
     private int firstRow;
-    private long nextRow;
+    private long skippedRow;
+
+    // The position of a row is in the numbers from its start to that of the next row.
+    private long[] numbers = {};
+    private int[] starts = {0};
 
     /** @param watermarks receives a block of watermarks when all rows before it have been processed */
     PackedInput(TaskInput input, Consumer<RowBlock> watermarks) {
@@ -37,7 +39,7 @@ final class PackedInput implements InputQueue.Part {
     }
 
     /** Returns the block in a record, or null if it is an ordinary record. */
-    private static @Nullable RowBlock blockOf(RecordBatch records, int index) {
+    static @Nullable RowBlock blockOf(RecordBatch records, int index) {
         Column values = records.values();
         return records.keys().isNull(index)
                 ? RowBlock.of(values.bytes(), values.at(index), values.length(index))
@@ -54,16 +56,9 @@ final class PackedInput implements InputQueue.Part {
         }
     }
 
-    void resume(CommitMetadata committed) {
-        nextRow = committed.emittedMs().getOrDefault(NEXT_ROW, 0L);
-    }
-
-    CommitMetadata addPosition(CommitMetadata metadata, long offset) {
-        return processedRows(offset) > 0 ? metadata.with(NEXT_ROW, nextRow) : metadata;
-    }
-
-    private int processedRows(long offset) {
-        return nextRow / RowBlock.MAX_ROWS == offset ? (int) (nextRow % RowBlock.MAX_ROWS) : 0;
+    /** Skips the rows of one block that an earlier run has processed; see {@link Origin#offsetOfRow}. */
+    void skipBefore(long row) {
+        skippedRow = row;
     }
 
     /** Adds a batch, which this object owns from now on. */
@@ -89,8 +84,10 @@ final class PackedInput implements InputQueue.Part {
             unpack(batch.records(), nextRecord++);
         }
         rows.end(batch.offset(nextRecord), 0);
-        firstRow = processedRows(offset);
-        nextRow = Origin.offsetOfRow(offset, firstRow);
+        rows.setRound(batch.round());
+        boolean isResumed =
+                Origin.blockOfRow(skippedRow) == offset && rows.records().count() > 0;
+        firstRow = isResumed ? (int) (skippedRow - Origin.offsetOfRow(offset, 0)) : 0;
         if (nextRecord == batch.records().count()) {
             sizeBytes -= InputQueue.sizeBytes(packed.remove());
             nextRecord = 0;
@@ -105,15 +102,27 @@ final class PackedInput implements InputQueue.Part {
             into.add(records, index);
         } else if (block.kind() == RowBlock.Kind.WATERMARKS) {
             watermarks.accept(block);
-        } else if (block.kind() == RowBlock.Kind.ROWS_WITHOUT_VALUES && input.readsValues()) {
+        } else if (block.kind().lacksValues() && input.readsValues()) {
             throw new StartFailure(rows.partition() + " has rows without values at offset " + rows.baseOffset()
                     + ", but the topology now reads values; let the earlier topology process them first");
         } else {
             into.borrow(records.values().bytes());
             while (block.nextRow()) {
+                addPosition(block, into.count());
                 addRow(block, into);
             }
         }
+    }
+
+    private void addPosition(RowBlock block, int row) {
+        if (row + 1 == starts.length) {
+            starts = Arrays.copyOf(starts, 2 * starts.length);
+        }
+        starts[row + 1] = starts[row] + block.positionLength();
+        if (numbers.length < starts[row + 1]) {
+            numbers = Arrays.copyOf(numbers, 2 * starts[row + 1]);
+        }
+        System.arraycopy(block.position(), 0, numbers, starts[row], block.positionLength());
     }
 
     private static void addRow(RowBlock block, RecordBatch into) {
@@ -148,8 +157,19 @@ final class PackedInput implements InputQueue.Part {
     }
 
     @Override
+    public boolean readPosition(int index, Position into) {
+        into.set(numbers, starts[index], starts[index + 1]);
+        return true;
+    }
+
+    @Override
+    public long row(int index) {
+        return index < to() ? Origin.offsetOfRow(rows.baseOffset(), index) : Origin.offsetOfRow(rows.nextOffset(), 0);
+    }
+
+    @Override
     public void process(int index) {
-        nextRow++;
+
         input.process();
     }
 }

@@ -4,17 +4,19 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,9 @@ final class RecordFlow {
     private final LocalPartitions exchanges;
     private final RunnerMetrics metrics;
     private final BooleanSupplier areOutputsFull;
+    private final Reading reading;
+    private final Rounds rounds;
+    private final long maxWaitingBytes;
     private final Map<TopicPartition, InputQueue> queues = new LinkedHashMap<>();
     private final Map<TopicPartition, Long> nextOffsets = new LinkedHashMap<>();
     private final WorkLimit exchangeLimit = new WorkLimit(Turn.DURATION_MS, 1, MAX_RUN_RECORDS);
@@ -52,8 +57,14 @@ final class RecordFlow {
     private List<ConnectedTasks> groups = List.of();
     private List<Task> tasks = List.of();
     private Consumer<Collection<Task>> advanceWatermarks = some -> {};
-    private Predicate<TopicPartition> isReadToEnd = partition -> true;
-    private long maxIdleMs;
+    /** The lanes for which records wait, by the first task that takes these records. As of the last {@link #prepareRead}. */
+    private final Map<Task, List<Lane>> awaited = new HashMap<>();
+
+    private boolean wasTurnFull;
+
+    /** The share of {@link #maxWaitingBytes} of each queue that has several lanes. */
+    private long maxSplitBytes;
+
     private @Nullable Workers workers;
 
     /** The group with which the next turn begins, so that a slow one does not keep the others from running. */
@@ -64,7 +75,17 @@ final class RecordFlow {
     private int exchangedRecords;
     private long exchangedNs;
 
-    RecordFlow(Turn turn, LocalPartitions exchanges, RunnerMetrics metrics, BooleanSupplier areOutputsFull) {
+    RecordFlow(
+            Turn turn,
+            LocalPartitions exchanges,
+            RunnerMetrics metrics,
+            Reading reading,
+            Rounds rounds,
+            long maxWaitingBytes,
+            BooleanSupplier areOutputsFull) {
+        this.reading = reading;
+        this.rounds = rounds;
+        this.maxWaitingBytes = maxWaitingBytes;
         this.turn = turn;
         this.exchanges = exchanges;
         this.metrics = metrics;
@@ -72,9 +93,13 @@ final class RecordFlow {
     }
 
     /** Lets partitions wait for each other. Without this call, only the records that have been added are ordered. */
-    void waitFor(RecordSource source, long maxTaskIdleMs) {
-        isReadToEnd = source::isReadToEnd;
-        maxIdleMs = maxTaskIdleMs;
+    void attach(RecordSource source, Executor roundReader) {
+        reading.attach(source);
+        rounds.attach(roundReader, turn::wakeup);
+    }
+
+    void setTime(long nowMs) {
+        reading.setTime(nowMs);
     }
 
     /** Returns the modifiable queues by partition. {@link #arrange} must be called after a change. */
@@ -93,9 +118,12 @@ final class RecordFlow {
                         group.size() == 1
                                 ? byTask.getOrDefault(group.keySet().iterator().next(), List.of())
                                 : queues.values(),
-                        ofGroup -> new InputOrder(ofGroup, maxIdleMs, isReadToEnd)))
+                        reading.mayWait()))
                 .toList();
         advanceWatermarks = watermarks;
+        maxSplitBytes = maxWaitingBytes
+                / Math.max(
+                        1, queues.values().stream().filter(InputQueue::isSplit).count());
     }
 
     /**
@@ -104,23 +132,24 @@ final class RecordFlow {
      */
     void startWorkers(int count) {
         List<InputQueue> stateless = groups.stream()
-                .filter(group -> group.isExchanging() && !group.hasSeveralInputs())
+                .filter(ConnectedTasks::allowsWorkers)
                 .flatMap(group -> group.queues().stream())
                 .filter(queue -> queue.task().isStateless())
                 .toList();
         if (!stateless.isEmpty()) {
             Workers started = new Workers(count, stateless.size(), workerLimit, turn::wakeup);
-            stateless.forEach(queue -> queue.runOn(started));
+            stateless.forEach(queue -> queue.lanes().forEach(lane -> lane.runOn(started)));
             workers = started;
         }
     }
 
     /** Stops the workers. From now on, only the records for which they have called functions are processed. */
-    void stopWorkers() {
+    void stopWorkers(OrderPlan order) {
         if (workers != null) {
             workers.close();
         }
-        groups.forEach(ConnectedTasks::keepOnlyComputed);
+        groups.forEach(group -> group.keepOnlyComputed(group.tasks().stream()
+                .anyMatch(task -> order.isOrdered(task.id().subtopology()))));
     }
 
     /** Adds a copy of a batch to the queue of its partition. */
@@ -129,7 +158,8 @@ final class RecordFlow {
         if (queue == null) {
             throw new IllegalStateException("Expected a task for " + batch.partition() + ", but found none");
         }
-        queue.add(batch);
+        queue.add(batch, maxSplitBytes);
+        rounds.onActivity();
     }
 
     /** Returns true if records have been added and not processed. */
@@ -137,22 +167,61 @@ final class RecordFlow {
         return !queues.values().stream().allMatch(InputQueue::isEmpty);
     }
 
-    /** Returns the partitions from which no more records should be read for now. */
-    Set<TopicPartition> fullPartitions() {
+    /** See {@link Engine#isBusy}. Records that wait for promises may need the next commit of this very thread. */
+    boolean isBusy() {
+        for (ConnectedTasks group : groups) {
+            if (!group.queues().stream().allMatch(InputQueue::isEmpty)
+                    && group.awaited().stream().noneMatch(Lane::needsPromises)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Asks for the records and promises that waiting records need. Returns the partitions from which no more records should
+     * be read for now.
+     */
+    Set<TopicPartition> prepareRead() {
+        refresh();
+        awaited.clear();
         long maxBytes = Math.min(MAX_QUEUE_BYTES, MAX_TOTAL_BYTES / Math.max(1, queues.size()));
         Set<TopicPartition> full = new HashSet<>();
-        for (InputQueue queue : queues.values()) {
-            if (queue.sizeBytes() > maxBytes) {
-                full.add(queue.partition());
+        for (ConnectedTasks group : groups) {
+            List<Lane> lanes = group.awaited();
+            if (!lanes.isEmpty()) {
+                awaited.put(group.tasks().iterator().next(), lanes);
             }
+            for (InputQueue queue : group.queues()) {
+                // Skipping begins at the whole share, so a queue that is paused at a half rarely has to read again.
+                long limit = queue.isSplit() ? maxSplitBytes / 2 : maxBytes;
+                if (!queue.readFor(lanes) && queue.sizeBytes() > limit) {
+                    full.add(queue.partition());
+                }
+            }
+        }
+        if (roundDueInMs() == 0) {
+            rounds.begin(queues.values());
         }
         return full;
     }
 
+    /** Returns the time in milliseconds after which {@link #prepareRead} has a round to begin. */
+    long roundDueInMs() {
+        return awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises)
+                ? rounds.dueInMs(wasTurnFull)
+                : Long.MAX_VALUE;
+    }
+
+    private void refresh() {
+        rounds.finish(queues.values());
+        groups.forEach(ConnectedTasks::refresh);
+    }
+
     /** Returns true if a record can be processed without waiting. */
-    boolean hasNext(long nowMs) {
+    boolean hasNext() {
+        refresh();
         for (ConnectedTasks group : groups) {
-            group.order().refresh(nowMs);
             if (group.next() != null) {
                 return true;
             }
@@ -163,6 +232,7 @@ final class RecordFlow {
     /** Processes records until the turn is over, a commit is needed or none is ready. Returns their number. */
     int process(long nowMs) {
         int records = 0;
+        rounds.finish(queues.values());
         turn.begin();
         isTurnOver = false;
         exchangedRecords = 0;
@@ -172,12 +242,16 @@ final class RecordFlow {
             records += process(groups.get(nextGroup++), nowMs);
         }
         workerLimit.record(exchangedRecords, exchangedNs);
+        wasTurnFull = isTurnOver;
+        if (records > 0) {
+            rounds.onActivity();
+        }
         return records;
     }
 
     private int process(ConnectedTasks group, long nowMs) {
         int records = 0;
-        group.order().refresh(nowMs);
+        group.refresh();
         // Full stores do not end the turn, so that one commit makes room in the stores of several tasks.
         boolean isFull = false;
         while (!isTurnOver && !isFull && group.next() != null) {
@@ -198,11 +272,13 @@ final class RecordFlow {
         // Each exchanged record may add a change to a cache.
         int maxExchanged = Math.max(1, Math.min(exchangeLimit.limit(), turn.cacheRoom()));
         int records = 0;
-        for (InputQueue queue = group.next(); queue != null; queue = group.next()) {
+        for (Lane lane = group.next(); lane != null; lane = group.next()) {
+            InputQueue queue = lane.queue();
             if (exchanges.count() > 0 && group.needsEmptyExchanges(queue)) {
                 exchanges.drain();
             }
-            queue.processNext();
+            queue.task().begin(lane.position());
+            lane.processNext();
             records++;
             isTurnOver = turn.isOver() || areOutputsFull.getAsBoolean();
             if (isTurnOver || queue.task().isFull() || records == MAX_RUN_RECORDS || exchanges.isFull(maxExchanged)) {
@@ -257,10 +333,13 @@ final class RecordFlow {
 
     /** Returns the tasks that hold records back because of {@code max.task.idle.ms}. */
     Set<TaskId> idlingTasks() {
-        return maxIdleMs <= 0
+        return reading.maxIdleMs() <= 0
                 ? Set.of()
                 : groups.stream()
-                        .flatMap(group -> group.order().idling())
+                        .filter(group -> group.awaited().stream()
+                                .anyMatch(lane -> lane.queue().isIdling()))
+                        .flatMap(group -> group.queues().stream())
+                        .filter(queue -> !queue.isEmpty())
                         .map(queue -> queue.task().id())
                         .collect(Collectors.toSet());
     }

@@ -15,6 +15,9 @@ public interface RecordSource extends AutoCloseable {
     /** Starts to read a partition from {@code offset}. */
     void assign(TopicPartition partition, long offset);
 
+    /** Continues an assigned partition at another offset. Records that have been fetched from it are discarded. */
+    void seek(TopicPartition partition, long offset);
+
     /**
      * Returns the next records of one of the assigned partitions, in the order of their offsets. Only committed records
      * are returned. The batch is valid until the next call.
@@ -35,6 +38,11 @@ public interface RecordSource extends AutoCloseable {
      * by timestamp, other partitions wait for them (KIP-695).
      */
     boolean isReadToEnd(TopicPartition partition);
+
+    /** Returns false if {@link #isReadToEnd} tells only what was true at the last fetch. */
+    default boolean knowsCurrentEnds() {
+        return true;
+    }
 
     /**
      * Tests for the end of a partition like {@link #isReadToEnd}, but checks the current state of the log instead of

@@ -15,6 +15,7 @@ public final class SourceBatch {
     private long baseOffset;
     private long nextOffset;
     private long bytes;
+    private long round;
 
     /** Clears the batch and prepares it for records of {@code partition} from {@code baseOffset}. */
     public RecordBatch begin(TopicPartition partition, long baseOffset) {
@@ -38,9 +39,32 @@ public final class SourceBatch {
     }
 
     /** Replaces the content by a copy of another batch, which stays valid when the source reuses that one. */
-    void copyFrom(SourceBatch read) {
+    void copyFrom(SourceBatch read, long ofRound) {
         begin(read.partition, read.baseOffset).copyFrom(read.records);
         end(read.nextOffset, read.bytes);
+        round = ofRound;
+    }
+
+    /** Returns an empty batch, to which records of another one are {@linkplain #add added}. */
+    static SourceBatch from(TopicPartition partition, long baseOffset, long round) {
+        SourceBatch batch = new SourceBatch();
+        batch.begin(partition, baseOffset);
+        batch.round = round;
+        return batch;
+    }
+
+    /** Adds a copy of a record. */
+    void add(SourceBatch read, int index) {
+        records.add(read.records, index, Math.toIntExact(read.offset(index) - baseOffset));
+    }
+
+    /** See {@link io.splashdam.streams.engine.time.Merge.Input#round}. */
+    long round() {
+        return round;
+    }
+
+    void setRound(long ofRound) {
+        round = ofRound;
     }
 
     /** Returns the offset of a row, or {@link #nextOffset} if the index is the number of rows. */

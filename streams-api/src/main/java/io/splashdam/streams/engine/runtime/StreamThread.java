@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -43,6 +45,7 @@ public final class StreamThread {
     private static final long WRITE_STEP_GAP_MS = 200;
 
     private static final long REPLACE_DELAY_NS = 100_000_000;
+    private static final long MAX_ROUND_END_MS = 1_000;
 
     private final Supplier<ThreadTasks> taskFactory;
     private final long commitIntervalMs;
@@ -57,6 +60,10 @@ public final class StreamThread {
     private final RestartPolicy restartPolicy;
     private final DropCounts drops;
     private final Thread thread;
+
+    /** Its thread starts with the first of the {@link Rounds}. */
+    private final ExecutorService roundReader;
+
     private final CountDownLatch ended = new CountDownLatch(1);
     private ThreadTasks tasks;
     private ThreadMetrics metrics = ThreadMetrics.NONE;
@@ -129,6 +136,11 @@ public final class StreamThread {
         this.restartPolicy = new RestartPolicy(name);
         this.drops = appMetrics.drops();
         this.thread = new Thread(this::run, name);
+        this.roundReader = Executors.newSingleThreadExecutor(work -> {
+            Thread reader = new Thread(work, name + "-frontiers");
+            reader.setDaemon(true);
+            return reader;
+        });
     }
 
     /** Starts the thread. */
@@ -164,6 +176,7 @@ public final class StreamThread {
             listener.running();
         }
         try {
+            closeRoundReader();
             failure = closeResources(failure);
             rejectEndInput();
             logDrops(true);
@@ -180,7 +193,7 @@ public final class StreamThread {
      */
     private boolean runUntilClosed() {
         try {
-            engine.attach(source, cacheLimit);
+            engine.attach(source, cacheLimit, roundReader);
             engine.punctuate(clock.millis());
             tasks.start();
             loop();
@@ -343,6 +356,16 @@ public final class StreamThread {
         EndInputRequest end = endInputRequest;
         if (end != null) {
             end.done().complete(false);
+        }
+    }
+
+    /** A round that outlasts the application would open the connections of the log client again. */
+    private void closeRoundReader() {
+        roundReader.shutdownNow();
+        try {
+            var unused = roundReader.awaitTermination(MAX_ROUND_END_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

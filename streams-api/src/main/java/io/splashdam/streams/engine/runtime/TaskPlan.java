@@ -2,6 +2,8 @@ package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.exchange.WatermarkRoutes;
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /**
  * Defines which sub-topologies run together, in which order, and how many tasks each of them has. Immutable.
@@ -25,15 +28,61 @@ import java.util.function.ToIntFunction;
  * @param repartitionPartitionCounts the number of partitions by repartition topic; it equals that of the topics with
  *     which the repartition topic is joined
  * @param addedPartitions the source partitions that have been created since the instance started
+ * @param upstreamTasks the numbers of tasks of the sub-topologies that the {@code order} may wait for, in all applications
  */
 public record TaskPlan(
         List<List<SubTopology>> groups,
         Map<Integer, Integer> partitions,
         Map<String, Integer> repartitionPartitionCounts,
-        Set<TopicPartition> addedPartitions) {
+        Set<TopicPartition> addedPartitions,
+        OrderPlan order,
+        Map<Part, Integer> upstreamTasks) {
+    /** The plan of an application whose topics are not known yet. */
+    public static final TaskPlan EMPTY =
+            new TaskPlan(List.of(), Map.of(), Map.of(), Set.of(), OrderPlan.ARRIVAL, Map.of());
+
+    /** The progress of each writer is committed in the metadata of an offset, which is limited to 4 KiB. */
+    private static final int MAX_WRITERS = 256;
+
     /** Returns a copy with other {@link #addedPartitions}. */
     public TaskPlan withAddedPartitions(Set<TopicPartition> added) {
-        return new TaskPlan(groups, partitions, repartitionPartitionCounts, Set.copyOf(added));
+        return new TaskPlan(groups, partitions, repartitionPartitionCounts, Set.copyOf(added), order, upstreamTasks);
+    }
+
+    /**
+     * Returns a copy whose tasks keep an order.
+     *
+     * @param partitionCount returns the number of partitions of a source topic of any application
+     */
+    public TaskPlan withOrder(OrderPlan kept, ToIntFunction<String> partitionCount) {
+        Map<OrderPlan.Application, TaskPlan> plans = new HashMap<>();
+        Map<Part, Integer> counts = new HashMap<>();
+        for (Part part : kept.upstream()) {
+            TaskPlan plan = plans.computeIfAbsent(part.application(), each -> of(each.topology(), partitionCount));
+            counts.put(part, plan.partitions.getOrDefault(part.subTopology().id(), 0));
+        }
+        return new TaskPlan(groups, partitions, repartitionPartitionCounts, addedPartitions, kept, counts);
+    }
+
+    int taskCount(Part upstream) {
+        return upstreamTasks.getOrDefault(upstream, 0);
+    }
+
+    /**
+     * Returns the numbers of the tasks whose records the reader of a topic merges.
+     *
+     * @throws StartFailure if they are too many
+     */
+    List<Long> awaitedWriters(String topic) {
+        List<Long> writers = order.awaitedWriters(topic).stream()
+                .flatMap(part -> IntStream.range(0, taskCount(part)).mapToObj(part::writer))
+                .toList();
+        if (writers.size() > MAX_WRITERS) {
+            throw new StartFailure("Topic " + topic + " is written by " + writers.size()
+                    + " tasks, but its reader can keep the order of at most " + MAX_WRITERS
+                    + "; use fewer partitions, or set processing.order=arrival");
+        }
+        return writers;
     }
 
     /**
@@ -74,7 +123,7 @@ public record TaskPlan(
         List<List<SubTopology>> groups = exchange == Exchange.LOCAL
                 ? groups(topology, ordered)
                 : ordered.stream().map(List::of).toList();
-        return new TaskPlan(groups, partitions, repartitionPartitionCounts, Set.of());
+        return new TaskPlan(groups, partitions, repartitionPartitionCounts, Set.of(), OrderPlan.ARRIVAL, Map.of());
     }
 
     /**

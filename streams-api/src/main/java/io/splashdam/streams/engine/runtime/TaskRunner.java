@@ -10,6 +10,7 @@ import io.splashdam.streams.processor.TaskId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -78,15 +79,15 @@ final class TaskRunner {
     }
 
     /** See {@link Engine#attach}. */
-    void attach(RecordSource source, WorkLimit cacheLimit) {
+    void attach(RecordSource source, WorkLimit cacheLimit, Executor roundReader) {
         turn.attach(cacheLimit, source::wakeup);
-        flow.waitFor(source, config.maxTaskIdleMs());
+        flow.attach(source, roundReader);
         isAtEnd = source::isAtEnd;
     }
 
     /** See {@link Engine#hasNext}. */
     boolean hasNext() {
-        return flow.hasNext(nowMs);
+        return flow.hasNext();
     }
 
     /** See {@link Engine#processTurn}. */
@@ -121,6 +122,7 @@ final class TaskRunner {
      */
     boolean punctuate(long nowMs) {
         this.nowMs = nowMs;
+        flow.setTime(nowMs);
         idlePartitions.forEach(each -> each.advance(wiring.queues(), nowMs));
         turn.begin();
         boolean hasPunctuated = false;

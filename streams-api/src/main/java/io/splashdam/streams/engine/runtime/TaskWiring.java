@@ -5,21 +5,21 @@ import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.exchange.PackedOutputs;
 import io.splashdam.streams.engine.exchange.TopicWatermarks;
 import io.splashdam.streams.engine.exchange.WatermarkRoutes;
-import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.task.LocalPartition;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskBuilder;
+import io.splashdam.streams.engine.task.TaskOrder;
+import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,14 +44,15 @@ final class TaskWiring implements TopicWatermarks.Inputs {
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final StoreOpener stores;
     private final RunnerMetrics metrics;
-    private final InputLags lags;
+    private final Reading reading;
+    private final Map<List<SubTopology>, Sequencer> sequencers = new IdentityHashMap<>();
 
     private final Map<TaskId, Task> tasks = new LinkedHashMap<>();
     private final LocalPartitions localPartitions = new LocalPartitions();
     private final Turn turn = new Turn();
     private final RecordFlow flow;
     private final Map<TopicPartition, InputQueue> queues;
-    private final Deque<SourceBatch> spareBatches = new ArrayDeque<>();
+
     private final DownstreamTimes downstreamTimes = new DownstreamTimes();
 
     TaskWiring(
@@ -79,9 +80,15 @@ final class TaskWiring implements TopicWatermarks.Inputs {
                 this);
         this.stores = stores;
         this.metrics = new RunnerMetrics(config.metrics());
-        this.lags = config.metrics().meter().lags();
-        this.flow =
-                new RecordFlow(turn, localPartitions, metrics, () -> outputs.bufferedBytes() > config.maxCommitBytes());
+        this.reading = new Reading(config);
+        this.flow = new RecordFlow(
+                turn,
+                localPartitions,
+                metrics,
+                reading,
+                new Rounds(taskPlan, logClient, reading),
+                config.maxWaitingBytes(),
+                () -> outputs.bufferedBytes() > config.maxCommitBytes());
         this.queues = flow.queues();
     }
 
@@ -100,7 +107,8 @@ final class TaskWiring implements TopicWatermarks.Inputs {
                         .forEach(topic -> localPartitions.add(
                                 topic,
                                 config.applicationId() + "-" + topic,
-                                taskPlan.repartitionPartitionCounts().getOrDefault(topic, 0)));
+                                taskPlan.repartitionPartitionCounts().getOrDefault(topic, 0),
+                                taskPlan.order().isDeliveredAtOnce(topic)));
             }
         }
     }
@@ -122,16 +130,32 @@ final class TaskWiring implements TopicWatermarks.Inputs {
                 stores::shared,
                 () -> stores.directory(new TaskId(part.id(), partition)).toFile(),
                 nowMs,
-                turn);
+                turn,
+                new TaskOrder(taskPlan.order(), sequencer(part)));
         Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
         tasks.put(task.id(), task);
         metrics.add(task, part, this::logTopic);
         topicWatermarks.add(task, part);
-        part.sources().forEach(source -> source.topics().forEach(topic -> connect(task, part, topic)));
+        part.sources().forEach(source -> source.topics().forEach(topic -> connect(task, part, source, topic)));
+    }
+
+    /** Tasks that exchange records in memory share their sequencer. */
+    private Sequencer sequencer(SubTopology part) {
+        return taskPlan.groups().stream()
+                .filter(group -> group.stream().anyMatch(each -> each.id() == part.id()) && isExchanging(group))
+                .findFirst()
+                .map(group -> sequencers.computeIfAbsent(group, any -> new Sequencer()))
+                .orElseGet(Sequencer::new);
+    }
+
+    private boolean isExchanging(List<SubTopology> group) {
+        return group.stream()
+                .flatMap(part -> part.sinks().stream())
+                .anyMatch(sink -> localPartitions.of(sink.topic()) != null);
     }
 
     /** Connects a task to its partition of a topic. A topic may have fewer partitions than another one of the task. */
-    private void connect(Task task, SubTopology part, String topic) {
+    private void connect(Task task, SubTopology part, SourceNode source, String topic) {
         int partition = task.id().partition();
         List<LocalPartition> local = localPartitions.of(topic);
         if (local != null && partition < local.size()) {
@@ -139,13 +163,27 @@ final class TaskWiring implements TopicWatermarks.Inputs {
             downstreamTimes.add(task, part, topic, Exchange.physical(config.applicationId(), topic));
         } else if (local == null && partition < partitionCount(logTopic(topic))) {
             TopicPartition read = new TopicPartition(logTopic(topic), partition);
-            InputQueue queue = new InputQueue(read, task, task.source(topic), spareBatches, lags);
-            queues.put(read, queue);
             task.startReading(topic);
-            if (topology.isRepartition(topic)) {
-                queue.setExchange(config.exchange(), topicWatermarks.startReading(task, topic));
-            }
+            InputOrder order = new InputOrder(
+                    topic,
+                    read,
+                    kind(part, source, topic),
+                    taskPlan.order().isOrdered(part.id()),
+                    taskPlan.awaitedWriters(topic),
+                    source.timestampExtractor() != null,
+                    taskPlan.order().applicationIndex());
+            boolean isPacked = order.kind() == InputOrder.Kind.PACKED;
+            queues.put(
+                    read,
+                    new InputQueue(task, order, reading, isPacked ? topicWatermarks.startReading(task, topic) : null));
         }
+    }
+
+    private InputOrder.Kind kind(SubTopology part, SourceNode source, String topic) {
+        if (topology.isRepartition(topic)) {
+            return config.exchange() == Exchange.PACKED ? InputOrder.Kind.PACKED : InputOrder.Kind.REPARTITION;
+        }
+        return part.isReadAsTable(source) ? InputOrder.Kind.TABLE : InputOrder.Kind.STREAM;
     }
 
     /** New partitions lead to a new plan, and so to a new engine. */
@@ -180,9 +218,9 @@ final class TaskWiring implements TopicWatermarks.Inputs {
     }
 
     /** Records the offsets from which partitions are read. */
-    void onReading(Map<TopicPartition, Long> offsets) {
+    void onReading(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> committed) {
         offsets.forEach((partition, offset) ->
-                Objects.requireNonNull(queues.get(partition)).startAt(offset));
+                Objects.requireNonNull(queues.get(partition)).startAt(offset, offset.equals(committed.get(partition))));
     }
 
     /** See {@link Engine#addInput}. */
@@ -190,7 +228,8 @@ final class TaskWiring implements TopicWatermarks.Inputs {
         Task task = Objects.requireNonNull(queues.get(known)).task();
         task.addTopic(known.topic(), topic);
         TopicPartition added = new TopicPartition(topic, known.partition());
-        queues.put(added, new InputQueue(added, task, task.source(topic), spareBatches, lags));
+        InputOrder order = new InputOrder(topic, added, InputOrder.Kind.STREAM, false, List.of(), false, 0);
+        queues.put(added, new InputQueue(task, order, reading, null));
     }
 
     @Override
@@ -208,7 +247,7 @@ final class TaskWiring implements TopicWatermarks.Inputs {
                 .map(Map.Entry::getKey)
                 .toList();
         read.forEach(queues::remove);
-        read.forEach(lags::remove);
+        read.forEach(reading.lags()::remove);
         return read;
     }
 
@@ -238,9 +277,7 @@ final class TaskWiring implements TopicWatermarks.Inputs {
                         .filter(task -> task.id().subtopology() == part.id())
                         .forEach(task -> ofGroup.put(task, part));
             }
-            if (group.stream()
-                    .flatMap(part -> part.sinks().stream())
-                    .anyMatch(sink -> localPartitions.of(sink.topic()) != null)) {
+            if (isExchanging(group)) {
                 all.add(ofGroup);
             } else {
                 ofGroup.forEach((task, part) -> all.add(Map.of(task, part)));
@@ -286,10 +323,14 @@ final class TaskWiring implements TopicWatermarks.Inputs {
         return metrics;
     }
 
+    void stopWorkers() {
+        flow.stopWorkers(taskPlan.order());
+    }
+
     /** Closes all tasks, even if closing one of them fails. Throws the first exception. */
     void close() {
-        flow.stopWorkers();
-        queues.keySet().forEach(lags::remove);
+        stopWorkers();
+        queues.keySet().forEach(reading.lags()::remove);
         RuntimeException failure = null;
         for (Task task : tasks.values()) {
             try {

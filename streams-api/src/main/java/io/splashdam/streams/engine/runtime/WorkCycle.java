@@ -57,7 +57,7 @@ final class WorkCycle {
      * Polls even if records are queued, because a member has to take part in rebalances. Returns true if it has read.
      */
     private boolean poll() {
-        source.pause(engine.partitionsToPause());
+        source.pause(engine.prepareRead());
         SourceBatch batch = source.poll(waitMs());
         boolean hasRead = batch != null;
         int records = 0;
@@ -74,7 +74,7 @@ final class WorkCycle {
             return 0;
         }
         long commitMs = tasks.canCommit() && !isAwaitingCalls ? schedule.waitMs(clock.millis(), work()) : MAX_WAIT_MS;
-        return Math.min(MAX_WAIT_MS, Math.min(commitMs, engine.asyncDueInMs()));
+        return Math.min(MAX_WAIT_MS, Math.min(commitMs, Math.min(engine.asyncDueInMs(), engine.readDueInMs())));
     }
 
     /** While the group is rebalancing, commits have to wait, so the thread stops at its limits. */
@@ -107,7 +107,7 @@ final class WorkCycle {
                 engine.hasUncommitted(),
                 engine.isCommitting(),
                 engine.hasPendingAsyncCalls(),
-                engine.hasQueued() || source.hasBacklog(),
+                engine.isBusy() || source.hasBacklog(),
                 isPaused && engine.hasUncommitted() ? Pressure.COMMIT : engine.pressure());
     }
 }

@@ -49,7 +49,7 @@ final class Worker {
     }
 
     /** Returns the next records with their results, or null if none have been computed. */
-    synchronized InputQueue.@Nullable Part poll() {
+    synchronized Lane.@Nullable Part poll() {
         ComputedPart part = computed.poll();
         if (part != null) {
             computedRecords -= part.records();
@@ -80,7 +80,7 @@ final class Worker {
         schedule();
     }
 
-    private final class ComputedPart implements InputQueue.Part {
+    private final class ComputedPart implements Lane.Part {
         private final SourceBatch batch;
         private final int from;
         private final ExchangeResults results = new ExchangeResults();

@@ -230,6 +230,11 @@ public final class AppSettings {
         return exchange().orElseGet(logClient::defaultExchange);
     }
 
+    /** Returns true if the application has {@code processing.order=time} with this exchange. */
+    public boolean keepsOrder(Exchange exchange) {
+        return text("processing.order").equals("time") && exchange != Exchange.TOPIC && number("max.task.idle.ms") >= 0;
+    }
+
     /** Returns {@code commit.idle.interval.ms}, or else a given {@code commit.interval.ms}, or else what suits the log. */
     public long idleCommitIntervalMs(LogClient logClient) {
         long busyMs = number("commit.interval.ms");

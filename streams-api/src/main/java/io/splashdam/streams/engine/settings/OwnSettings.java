@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.settings;
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
 import io.splashdam.state.rocksdb.RocksMemory;
+import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.topology.Profile;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigDef.ValidString;
@@ -25,6 +26,17 @@ final class OwnSettings extends SettingTable {
                         "How records are [repartitioned](scaling.md#exchanges): `local` in memory, with one active instance; `packed` in blocks of rows; `topic` as in"
                                 + " Kafka Streams. An existing application keeps its value. A new one gets `local` on a single embedded node and `packed` elsewhere, or `topic`"
                                 + " from the jar that replaces Kafka Streams.");
+        define("exchange.buffer.bytes", Type.LONG, EngineConfig.DEFAULT_WAITING_BYTES, atLeast(1))
+                .means("The memory of a thread for records that [wait for a slower writer](time.md#what-it-costs)."
+                        + " Further ones are read from the log again.");
+        define(
+                        "processing.order",
+                        Type.STRING,
+                        Profile.isKafkaStreams() ? "arrival" : "time",
+                        ValidString.in("time", "arrival"))
+                .means("With `time`, operators receive their records in [one order](time.md#the-rule), however the"
+                        + " application is deployed. `arrival` is the order of Kafka Streams, and the default of the jar"
+                        + " that replaces it. `exchange=topic` and `max.task.idle.ms=-1` imply `arrival`.");
         define("state.changes", Type.STRING, Profile.isKafkaStreams() ? "warn" : "fail", ValidString.in("fail", "warn"))
                 .means(
                         "What happens if a [changed topology](changing-a-topology.md) would lose or mix state: `fail`"
@@ -42,6 +54,10 @@ final class OwnSettings extends SettingTable {
                         + " another name. A refused start proposes them.");
         define("state.server.login.required", Type.BOOLEAN, true)
                 .means("If false, queries over HTTP need no login although the broker has users.");
+
+        define("timestamp.ahead.max.ms", Type.LONG, EngineConfig.DEFAULT_MAX_AHEAD_MS, atLeast(0))
+                .means(
+                        "A timestamp that is further ahead of the wall clock [advances no time](time.md#timestamps-in-the-future).");
 
         in(Scope.CLIENTS);
         define("cluster.timeout.ms", Type.LONG, null)

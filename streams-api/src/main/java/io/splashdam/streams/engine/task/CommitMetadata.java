@@ -2,11 +2,15 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.time.MergeState;
+import io.splashdam.streams.engine.time.Varlongs;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,14 +19,15 @@ import java.util.TreeMap;
  * the other.
  *
  * <pre>
- *   Base64 of   version 2:1  partition time:8  [ count:4 ( length:4 store time:8 )* ]
+ *   Base64 of   version 2:1  partition time:8  [ count:4 ( length:4 store time:8 )*  varint* ]
  * </pre>
  *
  * @param partitionTimeMs the largest timestamp of the partition's processed records, or {@link TaskProgress#NONE}
  * @param emittedMs for each store of an aggregation that emits final results, the time up to which it has done so.
  *     Our own entries begin with {@code #}, {@code @} or {@code ~}, and Kafka Streams ignores them
+ * @param order the numbers of a {@link MergeState}, which Kafka Streams does not read
  */
-public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) {
+public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, List<Long> order) {
     /** Metadata without times. */
     public static final CommitMetadata NONE = new CommitMetadata(TaskProgress.NONE, Map.of());
 
@@ -30,6 +35,11 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) 
     public static final String OF_INPUT = "#";
 
     private static final byte VERSION = 2;
+
+    /** Creates metadata without numbers of the order. */
+    public CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) {
+        this(partitionTimeMs, emittedMs, List.of());
+    }
 
     /** Parses metadata. Anything else, such as the empty text of an offset that a tool has set, contains no times. */
     public static CommitMetadata decode(String text) {
@@ -46,7 +56,11 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) 
                 String store = new String(bytes.array(), bytes.position(), length, StandardCharsets.UTF_8);
                 emittedMs.put(store, bytes.position(bytes.position() + length).getLong());
             }
-            return new CommitMetadata(partitionTimeMs, emittedMs);
+            List<Long> order = new ArrayList<>();
+            while (bytes.hasRemaining()) {
+                order.add(Varlongs.read(bytes));
+            }
+            return new CommitMetadata(partitionTimeMs, emittedMs, order);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException e) {
             return NONE;
         }
@@ -56,10 +70,19 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) 
     public CommitMetadata with(String name, long value) {
         Map<String, Long> entries = new TreeMap<>(emittedMs);
         entries.put(name, value);
-        return new CommitMetadata(partitionTimeMs, entries);
+        return withEntries(entries);
     }
 
-    /** Returns a copy without the entries that begin with {@link #OF_INPUT}. */
+    /** Returns a copy with other entries. */
+    public CommitMetadata withEntries(Map<String, Long> entries) {
+        return new CommitMetadata(partitionTimeMs, entries, order);
+    }
+
+    public CommitMetadata withOrder(List<Long> numbers) {
+        return new CommitMetadata(partitionTimeMs, emittedMs, numbers);
+    }
+
+    /** Returns a copy without the order, and without the entries that begin with {@link #OF_INPUT}. */
     public CommitMetadata ofTask() {
         Map<String, Long> entries = new TreeMap<>(emittedMs);
         entries.keySet().removeIf(name -> name.startsWith(OF_INPUT));
@@ -70,7 +93,7 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) 
         ByteSink bytes = new ByteSink(16);
         bytes.writeByte(VERSION);
         bytes.writeLong(partitionTimeMs);
-        if (!emittedMs.isEmpty()) {
+        if (!emittedMs.isEmpty() || !order.isEmpty()) {
             bytes.writeInt(emittedMs.size());
         }
         emittedMs.forEach((store, timeMs) -> {
@@ -79,6 +102,7 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) 
             bytes.write(name, 0, name.length);
             bytes.writeLong(timeMs);
         });
+        order.forEach(bytes::writeVarlong);
         return Base64.getEncoder().encodeToString(Arrays.copyOf(bytes.array(), bytes.size()));
     }
 }

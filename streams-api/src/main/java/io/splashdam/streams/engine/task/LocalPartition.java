@@ -20,6 +20,7 @@ public final class LocalPartition {
     private final LocalPartitions all;
     private final int index;
     private final TopicPartition partition;
+    private final boolean isDeliveredAtOnce;
     private final RecordBatch pending = new RecordBatch();
 
     // For each pending record, where its input record was read. An error message names this position.
@@ -29,7 +30,8 @@ public final class LocalPartition {
     private long pendingBytes;
     private @Nullable TaskInput reader;
 
-    LocalPartition(LocalPartitions all, int index, TopicPartition partition) {
+    LocalPartition(LocalPartitions all, int index, TopicPartition partition, boolean isDeliveredAtOnce) {
+        this.isDeliveredAtOnce = isDeliveredAtOnce;
         this.all = all;
         this.index = index;
         this.partition = partition;
@@ -65,6 +67,10 @@ public final class LocalPartition {
             read[row] = readFrom;
         }
         readOffsets[row] = readOffset;
+        if (isDeliveredAtOnce) {
+            deliver();
+            return;
+        }
         long bytes = pending.sizeBytes();
         if (row == 0) {
             all.onFilled(index);

@@ -22,11 +22,13 @@ public final class LocalPartitions {
      * Creates the partitions of a repartition topic. Upstream topics must be added first.
      *
      * @param topicInLog the name that the topic would have in the log
+     * @param isDeliveredAtOnce true if the reader processes each record before its writer continues
      */
-    public void add(String topic, String topicInLog, int partitions) {
+    public void add(String topic, String topicInLog, int partitions, boolean isDeliveredAtOnce) {
         List<LocalPartition> added = new ArrayList<>();
         for (int i = 0; i < partitions; i++) {
-            added.add(new LocalPartition(this, upstreamFirst.size() + i, new TopicPartition(topicInLog, i)));
+            added.add(new LocalPartition(
+                    this, upstreamFirst.size() + i, new TopicPartition(topicInLog, i), isDeliveredAtOnce));
         }
         upstreamFirst.addAll(added);
         byTopic.put(topic, added);

@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.StatelessOperator;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -143,11 +144,11 @@ public final class NodeWatermarks {
     }
 
     /** Implements {@link Task#advanceWatermark}. */
-    boolean advance(Receiver receiver) {
+    boolean advance(Sequencer sequencer, Receiver receiver) {
         boolean hasForwarded = false;
         long earliestMs = Long.MAX_VALUE;
         for (Node node : upstreamFirst) {
-            if (node.operator instanceof DeferringOperator calls && !calls.isIdle()) {
+            if (!sequencer.isEmpty() || (node.operator instanceof DeferringOperator calls && !calls.isIdle())) {
                 // The following nodes keep their time, and must not be taken for idle.
                 upstreamFirst.forEach(each -> each.isHolding = true);
                 return true;

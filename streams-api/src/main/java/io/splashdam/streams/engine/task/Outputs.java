@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.time.Position;
+
 /** Writes the records of sinks and changelogs to the log. Used by the task's thread. */
 public interface Outputs {
     /**
@@ -8,6 +10,15 @@ public interface Outputs {
      * @throws RuntimeException if the topic does not exist; the message contains the solution
      */
     TopicOutput topic(String topic);
+
+    /**
+     * Returns the output of one task for a repartition topic whose rows have positions.
+     *
+     * @param position is read for each row
+     */
+    default TopicOutput topic(String topic, long writer, Position position) {
+        throw new IllegalStateException("Expected an exchange with positions for " + topic + ", but found none");
+    }
 
     /** Returns true if records reach the log even if no commit follows. */
     default boolean writesWithoutCommit() {

@@ -18,6 +18,7 @@ import io.splashdam.streams.engine.operator.WatermarkSource;
 import io.splashdam.streams.engine.serde.HeadersCodec;
 import io.splashdam.streams.engine.time.CombinedWatermark;
 import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;
@@ -57,6 +58,9 @@ public final class Task implements AutoCloseable {
     private final TaskMeter meter;
     private final Runnable onClosed;
     private final NodeWatermarks nodeWatermarks;
+    private final TaskOrder order;
+    private final boolean isSequenced;
+    private final List<TaskInput> inputs;
     private long lastPunctuationMs = TaskProgress.NONE;
 
     Task(
@@ -71,7 +75,11 @@ public final class Task implements AutoCloseable {
             NodeWatermarks nodeWatermarks,
             Punctuations punctuations,
             TaskMeter meter,
+            TaskOrder order,
             Runnable onClosed) {
+        this.order = order;
+        this.isSequenced = order.plan().isSequenced(id.subtopology());
+        this.inputs = new ArrayList<>(sources.values());
         this.meter = meter;
         this.nodeWatermarks = nodeWatermarks;
         this.onClosed = onClosed;
@@ -115,11 +123,16 @@ public final class Task implements AutoCloseable {
     public void resume(TaskInput input, CommitMetadata committed) {
         input.resume(committed.partitionTimeMs());
         taskProgress.resume(committed.partitionTimeMs(), committed.ofTask().emittedMs());
+        resumeStreamTime(committed.partitionTimeMs());
     }
 
     /** Continues from the stream time of an earlier run. Called before the first record. */
     public void resumeStreamTime(long timeMs) {
         taskProgress.advanceStreamTime(timeMs);
+        // Kafka Streams punctuates again with the first record, so that its results depend on restarts.
+        if (order.plan().isOrdered(id.subtopology()) && !usesWatermarks()) {
+            punctuations.skipUpTo(timeMs);
+        }
     }
 
     /** See {@link TaskProgress#streamTimeMs}. */
@@ -144,6 +157,26 @@ public final class Task implements AutoCloseable {
     /** Lets the source node that reads {@code known} read another topic as well. */
     public void addTopic(String known, String topic) {
         sources.put(topic, sourceLike.apply(known, topic));
+        inputs.add(source(topic));
+    }
+
+    /** Returns a further input for a topic. Each input holds one record that has been read. */
+    public TaskInput addSource(String topic) {
+        TaskInput added = sourceLike.apply(topic, topic);
+        inputs.add(added);
+        return added;
+    }
+
+    /** Called before a record of the log is processed. */
+    public void begin(Position ofRecord) {
+        if (isSequenced) {
+            order.sequencer().begin(ofRecord);
+        }
+    }
+
+    /** Returns a position that no later result precedes. Called after the task has been flushed. */
+    public Position frontier() {
+        return order.sequencer().frontier();
     }
 
     /** Returns the input for records of a topic. */
@@ -164,6 +197,7 @@ public final class Task implements AutoCloseable {
      */
     public boolean advanceWallClock(long nowMs) {
         taskProgress.wallClock(nowMs);
+        order.sequencer().beginWithoutRecord();
         boolean hasRun = punctuations.runByWallClock(nowMs);
         lastPunctuationMs = hasRun ? nowMs : lastPunctuationMs;
         return hasRun;
@@ -203,10 +237,10 @@ public final class Task implements AutoCloseable {
      * @throws OperatorFailure if the user's code throws an exception
      */
     public boolean advanceWatermark() {
-        return nodeWatermarks.advance((node, watermarkMs) -> {
-            taskProgress.onWatermark(node, watermarkMs);
+        return nodeWatermarks.advance(order.sequencer(), (node, watermarkMs) -> {
+            taskProgress.setStreamTime(node, watermarkMs);
             boolean hasForwarded = call(node, operator -> operator.onWatermark(watermarkMs));
-            return punctuations.runByWatermark(node, watermarkMs) || hasForwarded;
+            return punctuations.runByStreamTime(node, watermarkMs) || hasForwarded;
         });
     }
 
@@ -283,7 +317,7 @@ public final class Task implements AutoCloseable {
 
     /** Returns true if the task has operators that may hold records during asynchronous calls. */
     public boolean hasDeferringOperators() {
-        return !deferring.isEmpty();
+        return !deferring.isEmpty() || order.sequencer().hasGates();
     }
 
     /**
@@ -297,12 +331,13 @@ public final class Task implements AutoCloseable {
         for (Map.Entry<String, DeferringOperator> each : deferring.entrySet()) {
             hasForwarded |= meter.of(each.getKey()).call(each.getValue()::forwardReady);
         }
-        return hasForwarded;
+        return order.sequencer().release() || hasForwarded;
     }
 
     /** Returns true if no operator holds records. */
     public boolean isIdle() {
-        return deferring.isEmpty() || deferring.values().stream().allMatch(DeferringOperator::isIdle);
+        return order.sequencer().isEmpty()
+                && (deferring.isEmpty() || deferring.values().stream().allMatch(DeferringOperator::isIdle));
     }
 
     /** Returns true if the task should receive no more records for now. */
@@ -312,7 +347,7 @@ public final class Task implements AutoCloseable {
                 return true;
             }
         }
-        return false;
+        return order.sequencer().isFull();
     }
 
     /**
@@ -334,8 +369,10 @@ public final class Task implements AutoCloseable {
     /**
      * Flushes the operators of one stage, upstream operators first. The stage of an operator is the number of
      * repartitionings before it.
+     *
+     * @param awaitCalls returns when all asynchronous calls have been forwarded, so that later operators flush their results
      */
-    public void flush(int stage) {
+    public void flush(int stage, Runnable awaitCalls) {
         if (stage >= stages.size()) {
             return;
         }
@@ -344,6 +381,9 @@ public final class Task implements AutoCloseable {
                 operator.flush();
                 return false;
             });
+            if (!isIdle()) {
+                awaitCalls.run();
+            }
         }
     }
 
@@ -373,7 +413,7 @@ public final class Task implements AutoCloseable {
      */
     private long changeTimeMs() {
         long timeMs = lastPunctuationMs;
-        for (TaskInput source : sources.values()) {
+        for (TaskInput source : inputs) {
             timeMs = Math.max(timeMs, source.partitionTimeMs());
         }
         long nowMs = taskProgress.wallClockMs();

@@ -23,7 +23,11 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.SharedStore;
+import io.splashdam.streams.engine.time.CallStages;
 import io.splashdam.streams.engine.time.CombinedWatermark;
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -59,11 +63,14 @@ public final class TaskBuilder {
     private final TaskProgress taskProgress;
     private final Map<String, Object> shared = new HashMap<>();
     private final Map<String, Drops> drops = new HashMap<>();
+    private final Map<String, SinkTarget> packed = new HashMap<>();
     private final DelayedStores delayedStores = new DelayedStores();
     private final Map<String, Header> changelogHeaders = new HashMap<>();
     private final FailurePolicy policy;
     private final Punctuations punctuations;
     private final TaskMeter meter;
+    private final OrderPlan order;
+    private final CallStages stages;
 
     /**
      * Holds the environment of a task.
@@ -94,7 +101,8 @@ public final class TaskBuilder {
             Function<String, @Nullable SharedStore> shared,
             Supplier<File> stateDir,
             long nowMs,
-            TaskThread thread) {}
+            TaskThread thread,
+            TaskOrder order) {}
 
     /** Creates a builder for the task that runs a sub-topology for one partition. */
     public TaskBuilder(ProcessorTopology topology, SubTopology part, int partition, Environment environment) {
@@ -118,6 +126,8 @@ public final class TaskBuilder {
         this.topology = topology;
         this.part = part;
         this.environment = environment;
+        this.order = environment.order().plan();
+        this.stages = order.stages(part.id());
     }
 
     /**
@@ -187,6 +197,7 @@ public final class TaskBuilder {
                 new NodeWatermarks(topology, part, operators, taskProgress),
                 punctuations,
                 meter,
+                environment.order(),
                 onClosed);
         if (stores != null) {
             setPositions(task, stores);
@@ -229,8 +240,17 @@ public final class TaskBuilder {
                 && factory.runsUserCode();
         topologyNode
                 .parents()
-                .forEach(parent ->
-                        output(parent).add(topologyNode.name(), operator, meter.of(topologyNode.name()), isGuarded));
+                .forEach(parent -> output(parent)
+                        .add(
+                                topologyNode.name(),
+                                operator,
+                                meter.of(topologyNode.name()),
+                                isGuarded,
+                                gate(stages.behind(parent), stages.of(topologyNode.name()))));
+    }
+
+    private Sequencer.@Nullable Gate gate(int from, int to) {
+        return from < to ? environment.order().sequencer().gate(from, to) : null;
     }
 
     private TaskInput sourceLike(String known, String topic) {
@@ -243,7 +263,17 @@ public final class TaskBuilder {
 
     private TaskInput source(SourceNode source, String topic) {
         RecordFormat format = format(source.name(), topic, source.keySerde(), source.valueSerde());
-        return new TaskInput(source, contextOf(source), format, policy, meter);
+        Map<String, Sequencer.Gate> processors = new LinkedHashMap<>();
+        for (TopologyNode node : part.nodes()) {
+            if (!stages.calls().isEmpty()
+                    && node instanceof ProcessorNode own
+                    && own.operator().isCustom()) {
+                processors.put(
+                        own.name(),
+                        environment.order().sequencer().gate(stages.of(source.name()), stages.of(own.name())));
+            }
+        }
+        return new TaskInput(source, contextOf(source), format, policy, meter, processors);
     }
 
     private RecordFormat format(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
@@ -289,9 +319,7 @@ public final class TaskBuilder {
         List<LocalPartition> local = environment.localPartitions() == null
                 ? null
                 : environment.localPartitions().of(topic);
-        SinkTarget target = local != null
-                ? new LocalExchange(local)
-                : environment.outputs().topic(environment.logTopic().apply(topic));
+        SinkTarget target = local != null ? new LocalExchange(local) : output(sink);
         RecordFormat format = topology.isRepartition(topic)
                 ? format(sink.name(), topic, sink.keySerde(), sink.valueSerde())
                 : format(
@@ -299,7 +327,28 @@ public final class TaskBuilder {
                         topic,
                         serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde()),
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
-        return new TopicSink(sink, topicInLog(topic), target, format, policy, partition);
+        TopicSink operator = new TopicSink(sink, topicInLog(topic), target, format, policy, partition);
+        if (order.hasPositions(topic)) {
+            operator.setPositions(
+                    environment.order().sequencer(),
+                    topology.isRepartition(topic) ? PositionHeader.NO_WRITER : order.writer(part.id(), partition));
+        }
+        return operator;
+    }
+
+    /** Several sinks of a task for one topic must share their blocks. */
+    private SinkTarget output(SinkNode sink) {
+        String inLog = environment.logTopic().apply(sink.topic());
+        return order.hasPositions(sink.topic()) && topology.isRepartition(sink.topic())
+                ? packed.computeIfAbsent(
+                        inLog,
+                        any -> environment
+                                .outputs()
+                                .topic(
+                                        inLog,
+                                        order.writer(part.id(), partition),
+                                        environment.order().sequencer().child()))
+                : environment.outputs().topic(inLog);
     }
 
     private final class Context implements OperatorContext {
@@ -384,6 +433,11 @@ public final class TaskBuilder {
         }
 
         @Override
+        public Sequencer.@Nullable Gate gateBehind() {
+            return gate(stages.of(node.name()), stages.behind(node.name()));
+        }
+
+        @Override
         public @Nullable OperatorFailureHandler failureHandler() {
             // The upstream operator may have replaced the handler for its children.
             return TaskBuilder.this.output(node.parents().get(0)).failureHandler();
@@ -440,7 +494,8 @@ public final class TaskBuilder {
         public boolean isCaching() {
             return environment.isCaching()
                     // Event time would overtake changes that are held back until the commit.
-                    && !taskProgress.usesWatermarks();
+                    && !taskProgress.usesWatermarks()
+                    && part.childrenOf(node.name()).stream().noneMatch(child -> order.needsOrder(part, child.name()));
         }
 
         @Override

@@ -20,10 +20,13 @@ import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -68,7 +71,17 @@ public final class TaskInput {
 
     private long partitionTimeMs = TaskProgress.NONE;
 
-    TaskInput(SourceNode node, OperatorContext source, RecordFormat format, FailurePolicy policy, TaskMeter taskMeter) {
+    /** The gates before the processors of a task with asynchronous calls. Its stream time passes them with the records. */
+    private final Map<String, Sequencer.Gate> processors;
+
+    TaskInput(
+            SourceNode node,
+            OperatorContext source,
+            RecordFormat format,
+            FailurePolicy policy,
+            TaskMeter taskMeter,
+            Map<String, Sequencer.Gate> processors) {
+        this.processors = processors;
         this.taskMeter = taskMeter;
         this.meter = taskMeter.of(node.name());
         this.source = source;
@@ -122,7 +135,10 @@ public final class TaskInput {
         }
         batch.keys().wrap(index, format.key(), raw.key());
         batch.values().wrap(index, format.value(), raw.value());
-        raw.reuse(batch.timestampMs(index), batch.headers(index), origin.moveTo(partition, read, readOffset));
+        raw.reuse(
+                batch.timestampMs(index),
+                PositionHeader.remove(batch.headers(index)),
+                origin.moveTo(partition, read, readOffset));
         Row row;
         try {
             row = isEager ? prepareMeasured() : prepare();
@@ -229,8 +245,14 @@ public final class TaskInput {
         } finally {
             meter.exit(caller);
         }
-        if (isForwarded && !progress.usesWatermarks()) {
+        if (!isForwarded || progress.usesWatermarks()) {
+            return;
+        }
+        if (processors.isEmpty()) {
             punctuations.runByStreamTime(progress.streamTimeMs());
+        } else {
+            processors.forEach(
+                    (node, gate) -> gate.run(() -> punctuations.runByStreamTime(node, progress.streamTimeMs(node))));
         }
     }
 
@@ -245,11 +267,21 @@ public final class TaskInput {
             reject(cause);
         } else {
             partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
+            if (!processors.isEmpty() && !progress.usesWatermarks()) {
+                advanceProcessors(row.timestampMs());
+            }
             progress.advanceStreamTime(row.timestampMs());
             output.forward(row);
             return true;
         }
         return false;
+    }
+
+    private void advanceProcessors(long timestampMs) {
+        processors.forEach((node, gate) -> {
+            progress.setStreamTime(node, progress.streamTimeMs(node));
+            gate.run(() -> progress.setStreamTime(node, Math.max(progress.streamTimeMs(node), timestampMs)));
+        });
     }
 
     private void reject(Exception cause) {

@@ -8,6 +8,9 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowPartitioner;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
+import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
 import java.util.List;
@@ -46,6 +49,12 @@ final class TopicSink implements Operator {
     private final Row out = Row.reusable();
     private long bytesWithoutKey;
 
+    /** Null if the records need no positions. */
+    private @Nullable Sequencer sequencer;
+
+    private long writerInHeader = PositionHeader.NO_WRITER;
+    private final ByteSink header = new ByteSink(0);
+
     /** @param taskPartition the partition of the task, at which the records without a key begin */
     TopicSink(
             SinkNode node,
@@ -72,9 +81,19 @@ final class TopicSink implements Operator {
         return target instanceof LocalExchange exchange ? exchange : null;
     }
 
+    /** Gives each record a position. It is written as a header, unless the writer is {@link PositionHeader#NO_WRITER}. */
+    void setPositions(Sequencer positions, long writer) {
+        sequencer = positions;
+        writerInHeader = writer;
+    }
+
     @Override
     public void process(Row in) {
-        if ((format.hasChanges() && !ChangeCodec.isChange(in)) || !serialize(in) || !isAccepted(in, out)) {
+        if ((format.hasChanges() && !ChangeCodec.isChange(in)) || !serialize(in)) {
+            return;
+        }
+        advancePosition();
+        if (!isAccepted(in, out)) {
             return;
         }
         int[] chosen = partitioner == null ? null : partitioner.partitions(topic, in, target.partitionCount());
@@ -84,6 +103,16 @@ final class TopicSink implements Operator {
         }
         for (int partition : chosen) {
             append(partition, in, out);
+            advancePosition();
+        }
+    }
+
+    private void advancePosition() {
+        if (sequencer != null) {
+            Position position = sequencer.nextChild();
+            if (writerInHeader != PositionHeader.NO_WRITER) {
+                out.setHeaders(PositionHeader.add(out.headers(), writerInHeader, position, header));
+            }
         }
     }
 

@@ -1,6 +1,13 @@
 /**
- * Combines the watermarks of a task's inputs, and names the emit strategies. The package has no threads and no
- * I/O; a combined watermark is owned by the thread of its task.
+ * Decides in which order operators receive their records, and how event time advances (ADR 97).
+ *
+ * <pre>
+ *   OrderPlan: where order is needed      Position: the place of a record
+ *   lanes ─► Merge ─► operators ─► Sequencer, behind asynchronous calls ─► sinks, which write positions
+ *              ▲ Frontier ◄─ UpstreamProgress ◄─ what the writers have committed
+ * </pre>
+ *
+ * <p>The package has no threads, clocks or I/O. Plans are immutable, and all else is owned by a stream thread.
  */
 @NullMarked
 package io.splashdam.streams.engine.time;

@@ -5,6 +5,27 @@ package io.splashdam.streams.engine.topology;
  * from it.
  */
 public interface OperatorSpec {
+    /** Says how an operator with a store depends on the order of its records. */
+    enum OrderUse {
+        /** Its results can be any function of the order. */
+        OBSERVES,
+        /** Its final results depend only on how many records it gets. */
+        COUNTS,
+        /** It keeps a table whose final rows depend only on those of its input tables. */
+        CONVERGES,
+        /** It passes each record on once. */
+        NONE
+    }
+
+    default OrderUse orderUse() {
+        return OrderUse.OBSERVES;
+    }
+
+    /** Returns true if the operator forwards its results when asynchronous calls complete. */
+    default boolean isAsynchronous() {
+        return false;
+    }
+
     /** Returns true if the operator emits watermarks, so that the nodes after it use them instead of stream time. */
     default boolean emitsWatermarks() {
         return false;

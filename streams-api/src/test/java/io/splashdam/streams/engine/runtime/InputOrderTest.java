@@ -48,7 +48,7 @@ class InputOrderTest implements RecordSource {
         Engine engine = new Engine(topology, plan, config, log, (task, specs) -> {
             throw new AssertionError("The topology has no stores");
         });
-        engine.attach(this, new WorkLimit(1_000, 1_000, 1_000));
+        engine.attach(this, new WorkLimit(1_000, 1_000, 1_000), Runnable::run);
         engine.start(plan.groups().get(0));
         TOPICS.forEach(topic -> written.put(topic, new ArrayList<>()));
         return engine;
@@ -115,7 +115,7 @@ class InputOrderTest implements RecordSource {
         process(engine, 1_000);
 
         assertThat(timestamps).isEmpty();
-        assertThat(engine.partitionsToPause()).containsExactly(new TopicPartition("a", 0));
+        assertThat(engine.prepareRead()).containsExactly(new TopicPartition("a", 0));
     }
 
     @Test
@@ -169,6 +169,11 @@ class InputOrderTest implements RecordSource {
 
     @Override
     public void assign(TopicPartition partition, long offset) {}
+
+    @Override
+    public void seek(TopicPartition partition, long offset) {
+        throw new AssertionError("The partitions have one lane each");
+    }
 
     @Override
     public @Nullable SourceBatch poll(long timeoutMs) {

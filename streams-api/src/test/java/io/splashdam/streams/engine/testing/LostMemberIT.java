@@ -62,6 +62,9 @@ class LostMemberIT {
         public void assign(TopicPartition partition, long offset) {}
 
         @Override
+        public void seek(TopicPartition partition, long offset) {}
+
+        @Override
         public @Nullable SourceBatch poll(long timeoutMs) {
             return null;
         }

@@ -40,6 +40,11 @@ public final class Count implements Operator {
             public boolean runsUserCode() {
                 return false;
             }
+
+            @Override
+            public OrderUse orderUse() {
+                return OrderUse.COUNTS;
+            }
         };
     }
 

@@ -1,0 +1,284 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.task.TaskInput;
+import io.splashdam.streams.engine.time.Frontier;
+import io.splashdam.streams.engine.time.Merge;
+import io.splashdam.streams.engine.time.MergeState;
+import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.PositionHeader;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the records of one writer in one partition, until their task processes them one by one. All producers outside of
+ * the pipeline count as one writer.
+ *
+ * <p>Owned by the stream thread. If the task runs on a {@link Worker}, the lane holds the worker's results, and
+ * processing a record releases its results.
+ */
+final class Lane implements Merge.Input {
+    private final InputQueue queue;
+    private final long writer;
+    private final TaskInput input;
+    private final PositionRule rule;
+    private final Deque<Part> parts = new ArrayDeque<>();
+    private final @Nullable PackedInput packed;
+    private @Nullable Worker worker;
+
+    /** Null if no round is needed to know that the lane has no further records. */
+    private @Nullable Frontier promises;
+
+    /** All records of the writer before this offset have been added. */
+    private long addedOffset;
+
+    /** The first row that has not been processed; see {@link Origin#offsetOfRow}. It may be before all queued rows. */
+    private long nextRow;
+
+    /** True if the record at {@link #index} of the first part has been read. */
+    private boolean isRead;
+
+    private int index;
+    private long nextTimestampMs;
+    private long round;
+    private long sizeBytes;
+
+    /** The position of the record that has been read, or of the last one. */
+    private final Position position = new Position();
+
+    /** The logical time of the processed records. */
+    private long logicalTimeMs = TaskProgress.NONE;
+
+    /** Consecutive records of a batch: those from {@link #from} to {@link #to} (exclusive). */
+    interface Part {
+        SourceBatch batch();
+
+        int from();
+
+        int to();
+
+        /** Reads a record and returns its timestamp. */
+        long read(int index);
+
+        /** Reads the position that its writer has given a record. Returns false if it has none. */
+        default boolean readPosition(int index, Position into) {
+            return PositionHeader.read(batch().records().headers(index), into) != PositionHeader.NO_WRITER;
+        }
+
+        /** Returns the number of a record among all rows of the partition. The index may be the number of records. */
+        default long row(int index) {
+            return Origin.offsetOfRow(batch().offset(index), 0);
+        }
+
+        /** Processes the record that has been read. */
+        void process(int index);
+    }
+
+    private record WholeBatch(SourceBatch batch, TaskInput input) implements Part {
+        @Override
+        public int from() {
+            return 0;
+        }
+
+        @Override
+        public int to() {
+            return batch.records().count();
+        }
+
+        @Override
+        public long read(int index) {
+            return input.read(batch.records(), index, batch.partition(), batch.offset(index));
+        }
+
+        @Override
+        public void process(int index) {
+            input.process();
+        }
+    }
+
+    Lane(InputQueue queue, long writer, TaskInput input, PositionRule rule, @Nullable PackedInput packed) {
+        this.queue = queue;
+        this.writer = writer;
+        this.input = input;
+        this.rule = rule;
+        this.packed = packed;
+    }
+
+    InputQueue queue() {
+        return queue;
+    }
+
+    long writer() {
+        return writer;
+    }
+
+    /** Makes other lanes wait for the promises of the writer, and returns where they have to be added. */
+    Frontier promises() {
+        if (promises == null) {
+            promises = new Frontier();
+        }
+        return promises;
+    }
+
+    boolean needsPromises() {
+        return promises != null;
+    }
+
+    /** Lets a worker thread run the task. Must be called before the first record. */
+    void runOn(Workers workers) {
+        worker = new Worker(workers, queue.task(), input);
+    }
+
+    boolean hasWorker() {
+        return worker != null;
+    }
+
+    /** Continues at a row. The lane must be empty. */
+    void startAt(MergeState.Progress progress) {
+        nextRow = progress.nextRow();
+        addedOffset = Origin.blockOfRow(nextRow);
+        logicalTimeMs = progress.logicalTimeMs();
+        if (packed != null) {
+            packed.skipBefore(nextRow);
+        }
+    }
+
+    /** Returns the progress from which {@link #startAt} continues. */
+    MergeState.Progress progress() {
+        return new MergeState.Progress(nextRow(), logicalTimeMs);
+    }
+
+    /** Returns the first row that has not been processed. */
+    long nextRow() {
+        return isEmpty() ? Math.max(nextRow, Origin.offsetOfRow(addedOffset, 0)) : nextRow;
+    }
+
+    long addedOffset() {
+        return addedOffset;
+    }
+
+    /** Notes that the writer has no further records before an offset. */
+    void advanceTo(long offset) {
+        addedOffset = offset;
+    }
+
+    /** Adds a batch, which the lane owns from now on. */
+    void add(SourceBatch batch) {
+        if (isEmpty()) {
+            // The offset goes back if the log has been truncated.
+            boolean isResumed = Origin.blockOfRow(nextRow) == batch.offset(0);
+            nextRow = isResumed ? nextRow : Origin.offsetOfRow(batch.offset(0), 0);
+        }
+        addedOffset = batch.nextOffset();
+        if (packed != null) {
+            packed.add(batch);
+            return;
+        }
+        sizeBytes += InputQueue.sizeBytes(batch);
+        if (worker == null) {
+            parts.add(new WholeBatch(batch, input));
+        } else {
+            worker.add(batch);
+        }
+    }
+
+    long sizeBytes() {
+        return packed == null ? sizeBytes : sizeBytes + packed.sizeBytes();
+    }
+
+    boolean isEmpty() {
+        return sizeBytes() == 0;
+    }
+
+    /** Returns true if a record can be processed, and reads it. False if the lane is empty or waits for its worker. */
+    @Override
+    public boolean hasNext() {
+        return isRead || readNext();
+    }
+
+    private boolean readNext() {
+        for (Part part = firstPart(); part != null; part = firstPart()) {
+            index = Math.max(index, part.from());
+            nextRow = part.row(index);
+            if (index < part.to()) {
+                nextTimestampMs = part.read(index);
+                round = part.batch().round();
+                rule.locate(part, index, nextTimestampMs, logicalTimeMs, position);
+                isRead = true;
+                return true;
+            }
+            // A batch without records only advances the offset, for example past a transaction marker.
+            remove(part);
+        }
+        return false;
+    }
+
+    private @Nullable Part firstPart() {
+        if (worker != null && parts.isEmpty()) {
+            Part computed = worker.poll();
+            if (computed != null) {
+                parts.add(computed);
+            }
+        }
+        if (packed != null && parts.isEmpty() && packed.unpackNext()) {
+            parts.add(packed);
+            sizeBytes += InputQueue.sizeBytes(packed.batch());
+        }
+        return parts.peek();
+    }
+
+    private void remove(Part part) {
+        parts.remove();
+        index = 0;
+        if (part.to() == part.batch().records().count()) {
+            sizeBytes -= InputQueue.sizeBytes(part.batch());
+            if (packed == null) {
+                queue.recycle(part.batch());
+            }
+        }
+    }
+
+    @Override
+    public Position position() {
+        return position;
+    }
+
+    @Override
+    public long round() {
+        return round;
+    }
+
+    @Override
+    public Position frontier(long ofRound) {
+        Position promised = !isEmpty() || queue.isIdling()
+                ? Position.FIRST
+                : promises != null
+                        ? promises.at(addedOffset, ofRound)
+                        : queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
+        return rule.isMonotonic() && !queue.isIdling() ? Position.max(position, promised) : promised;
+    }
+
+    /** Processes the next record. Requires {@link #hasNext}. */
+    void processNext() {
+        Part part = parts.element();
+        int processed = index++;
+        isRead = false;
+        logicalTimeMs = position.timeMs();
+        nextRow = part.row(index);
+        queue.onProcessing(part.batch().offset(processed), nextTimestampMs);
+        if (index == part.to()) {
+            remove(part);
+        }
+        part.process(processed);
+    }
+
+    /** Returns the timestamp that the next record has in the log, or {@code otherwiseMs} if that is unknown. */
+    long nextLogTimestampMs(long otherwiseMs) {
+        Part part = parts.peek();
+        return part != null && part.from() < part.to()
+                ? part.batch().records().timestampMs(Math.max(index, part.from()))
+                : otherwiseMs;
+    }
+}

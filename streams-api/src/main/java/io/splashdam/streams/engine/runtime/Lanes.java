@@ -1,0 +1,166 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.record.RowBlock;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.PositionHeader;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Splits the records of one partition by their writers. If one writer is far ahead of another, its records do not fit
+ * into memory. They are then skipped, and read again when their lane is empty.
+ *
+ * <pre>
+ *   log      a b b b a b b b b a
+ *   lane a   a       a         a│     has all its records up to the cursor
+ *   lane b     b b b│                 is full; the cursor returns here later
+ * </pre>
+ *
+ * <p>Owned by the stream thread.
+ */
+final class Lanes {
+    private final Map<Long, Lane> byWriter = new LinkedHashMap<>();
+    private final LongFunction<Lane> factory;
+
+    /** Null unless the partition has blocks. */
+    private final @Nullable Consumer<RowBlock> watermarks;
+
+    private final Deque<Watermarks> pendingWatermarks = new ArrayDeque<>();
+    private final Position ignored = new Position();
+
+    /** The offset at which the source continues. */
+    private long cursor;
+
+    /** All records before this offset have been seen, so that their writers have lanes. */
+    private long seenOffset;
+
+    private record Watermarks(long offset, RowBlock block) {}
+
+    Lanes(LongFunction<Lane> factory, @Nullable Consumer<RowBlock> watermarks) {
+        this.factory = factory;
+        this.watermarks = watermarks;
+    }
+
+    Collection<Lane> all() {
+        return byWriter.values();
+    }
+
+    Lane of(long writer) {
+        return byWriter.computeIfAbsent(writer, factory::apply);
+    }
+
+    void startAt(long offset) {
+        cursor = offset;
+        seenOffset = offset;
+    }
+
+    long seenOffset() {
+        return seenOffset;
+    }
+
+    long sizeBytes() {
+        long bytes = 0;
+        for (Lane lane : all()) {
+            bytes += lane.sizeBytes();
+        }
+        return bytes;
+    }
+
+    /** Returns true if records have been skipped that a lane does not have yet. */
+    boolean isBehind(Lane lane) {
+        return lane.addedOffset() < seenOffset;
+    }
+
+    /** Adds a whole batch to one lane, which owns it from now on. */
+    void addTo(Lane lane, SourceBatch batch) {
+        lane.add(batch);
+        startAt(batch.nextOffset());
+    }
+
+    /** Copies the records of the next batch to their lanes. Above {@code maxBytes}, each lane keeps only its share. */
+    void split(SourceBatch batch, long round, long maxBytes) {
+        if (batch.nextOffset() < cursor) {
+            // The log has been truncated.
+            startAt(batch.nextOffset());
+            all().forEach(lane -> lane.advanceTo(Math.min(lane.addedOffset(), cursor)));
+        }
+        long shareBytes = sizeBytes() > maxBytes ? maxBytes / byWriter.size() : Long.MAX_VALUE;
+        Map<Lane, SourceBatch> taken = new HashMap<>();
+        Map<Lane, Long> skippedFrom = new HashMap<>();
+        RecordBatch records = batch.records();
+        for (int index = 0; index < records.count(); index++) {
+            long offset = batch.offset(index);
+            Lane lane = laneOf(records, index, offset);
+            if (lane == null || lane.addedOffset() < cursor || offset < lane.addedOffset()) {
+                continue;
+            }
+            if (lane.sizeBytes() > shareBytes) {
+                skippedFrom.putIfAbsent(lane, offset);
+            } else {
+                taken.computeIfAbsent(lane, any -> SourceBatch.from(batch.partition(), offset, round))
+                        .add(batch, index);
+            }
+        }
+        for (Lane lane : all()) {
+            SourceBatch part = taken.get(lane);
+            if (part != null) {
+                part.end(batch.nextOffset(), 0);
+                lane.add(part);
+            } else if (lane.addedOffset() >= cursor) {
+                lane.advanceTo(Math.max(lane.addedOffset(), skippedFrom.getOrDefault(lane, batch.nextOffset())));
+            }
+        }
+        cursor = batch.nextOffset();
+        seenOffset = Math.max(seenOffset, cursor);
+    }
+
+    /** Returns the lane of a record, or null if it is a block of watermarks. */
+    private @Nullable Lane laneOf(RecordBatch records, int index, long offset) {
+        if (watermarks == null) {
+            return of(PositionHeader.read(records.headers(index), ignored));
+        }
+        RowBlock block = PackedInput.blockOf(records, index);
+        if (block == null || block.kind() != RowBlock.Kind.WATERMARKS) {
+            return of(block == null ? PositionHeader.NO_WRITER : block.writer());
+        }
+        if (offset >= seenOffset) {
+            int at = records.values().at(index);
+            byte[] copy = Arrays.copyOfRange(
+                    records.values().bytes(), at, at + records.values().length(index));
+            pendingWatermarks.add(new Watermarks(offset, Objects.requireNonNull(RowBlock.of(copy, 0, copy.length))));
+        }
+        return null;
+    }
+
+    /** Passes on the watermarks before an offset, up to which all rows have been processed. */
+    void onProcessed(long offset) {
+        while (watermarks != null && !pendingWatermarks.isEmpty() && pendingWatermarks.getFirst().offset < offset) {
+            watermarks.accept(pendingWatermarks.removeFirst().block);
+        }
+    }
+
+    /**
+     * Moves the cursor to the first record that one of some lanes lacks.
+     *
+     * @return the offset to which the source has to seek, or -1
+     */
+    long readFor(List<Lane> wanted) {
+        long offset = wanted.stream().mapToLong(Lane::addedOffset).reduce(seenOffset, Math::min);
+        if (wanted.isEmpty() || offset == cursor) {
+            return -1;
+        }
+        cursor = offset;
+        return offset;
+    }
+}

@@ -1,0 +1,102 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.metrics.InputLags;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds what the {@linkplain InputQueue queues} of a thread share. Without a source, as in a test driver, only the
+ * records that have been added are ordered.
+ *
+ * <p>Owned by the stream thread.
+ */
+final class Reading {
+    private static final int MAX_SPARE_BATCHES = 8;
+
+    /** Full batches that have been processed, whose memory is used again. */
+    private final Deque<SourceBatch> spare = new ArrayDeque<>();
+
+    private final InputLags lags;
+    private final long maxTaskIdleMs;
+    private final long maxAheadMs;
+    private @Nullable RecordSource source;
+    private long nowMs;
+    private long nextRound = 1;
+
+    Reading(EngineConfig config) {
+        this.lags = config.metrics().meter().lags();
+        this.maxTaskIdleMs = config.maxTaskIdleMs();
+        this.maxAheadMs = config.maxTimestampAheadMs();
+    }
+
+    /** Must be called before the first queue is created. */
+    void attach(RecordSource attached) {
+        source = attached;
+    }
+
+    InputLags lags() {
+        return lags;
+    }
+
+    void setTime(long wallClockMs) {
+        nowMs = wallClockMs;
+    }
+
+    long nowMs() {
+        return nowMs;
+    }
+
+    boolean isFuture(long timestampMs) {
+        return timestampMs - nowMs > maxAheadMs;
+    }
+
+    /** Returns false if no record ever waits for a partition. */
+    boolean mayWait() {
+        return source != null && maxTaskIdleMs >= 0;
+    }
+
+    /** Returns how long records wait for a partition that has been read to its end (KIP-695). */
+    long maxIdleMs() {
+        return source == null ? 0 : maxTaskIdleMs;
+    }
+
+    boolean knowsCurrentEnds() {
+        return source == null || source.knowsCurrentEnds();
+    }
+
+    boolean isReadToEnd(TopicPartition partition) {
+        return source == null || maxTaskIdleMs < 0 || source.isReadToEnd(partition);
+    }
+
+    void seek(TopicPartition partition, long offset) {
+        if (source == null) {
+            throw new IllegalStateException("Expected a source that reads " + partition + " again, but there is none");
+        }
+        source.seek(partition, offset);
+    }
+
+    /** Returns the first round that covers the records that are read now. */
+    long nextRound() {
+        return nextRound;
+    }
+
+    /** Returns the number of a round that begins now. */
+    long beginRound() {
+        return nextRound++;
+    }
+
+    /** Returns a copy that stays valid when the source reuses a batch. */
+    SourceBatch copy(SourceBatch batch, long round) {
+        SourceBatch copy = batch.records().isFull() && !spare.isEmpty() ? spare.pop() : new SourceBatch();
+        copy.copyFrom(batch, round);
+        return copy;
+    }
+
+    void recycle(SourceBatch batch) {
+        if (spare.size() < MAX_SPARE_BATCHES && batch.records().isFull()) {
+            spare.push(batch);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.engine.time.Frontier;
+import io.splashdam.streams.engine.time.MergeState;
+import io.splashdam.streams.engine.time.PipelineGraph.Part;
+import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.UpstreamProgress;
+import io.splashdam.streams.engine.time.UpstreamProgress.Committed;
+import io.splashdam.streams.engine.time.UpstreamProgress.Input;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the log how far the writers of a thread's inputs are, while records wait for them; see {@link Frontier}. A round
+ * reads the committed offsets of all upstream tasks, and then the ends of their topics.
+ *
+ * <p>Owned by the stream thread, which never waits for a round. One round at a time runs on another thread, and owns the
+ * fields that only {@link #read} uses.
+ */
+final class Rounds {
+    private static final Logger log = LoggerFactory.getLogger(Rounds.class);
+
+    // The pause between two rounds is a quarter of the time for which nothing has been processed, within these bounds.
+    private static final long MIN_PAUSE_MS = 2;
+    private static final long MAX_PAUSE_MS = 100;
+
+    /** The pause while the thread has other records to process. */
+    private static final long BUSY_PAUSE_MS = 50;
+
+    private final TaskPlan plan;
+    private final LogClient logClient;
+    private final Reading reading;
+    private Executor executor = Runnable::run;
+    private Runnable wakeup = () -> {};
+    private @Nullable CompletableFuture<Result> running;
+    private long endedMs;
+    private long activeMs;
+    private boolean isFailing;
+
+    private final Map<String, Integer> partitionCounts = new HashMap<>();
+    private final Map<TopicPartition, Long> beginningOffsets = new HashMap<>();
+    private final Map<Set<Part>, UpstreamProgress> upstream = new HashMap<>();
+
+    private record Result(long round, Map<TopicPartition, Long> ends, Map<Long, Frontier.Promise> promises) {}
+
+    Rounds(TaskPlan plan, LogClient logClient, Reading reading) {
+        this.plan = plan;
+        this.logClient = logClient;
+        this.reading = reading;
+    }
+
+    void attach(Executor reader, Runnable onResult) {
+        executor = reader;
+        wakeup = onResult;
+    }
+
+    /** Called when records have arrived or have been processed. */
+    void onActivity() {
+        activeMs = reading.nowMs();
+    }
+
+    /** Returns the time until the next round may begin, in milliseconds. */
+    long dueInMs(boolean isBusy) {
+        long nowMs = reading.nowMs();
+        long pauseMs = isBusy || isFailing
+                ? BUSY_PAUSE_MS
+                : Math.max(MIN_PAUSE_MS, Math.min(MAX_PAUSE_MS, Math.abs(nowMs - activeMs) / 4));
+        return running != null ? Long.MAX_VALUE : Math.max(0, pauseMs - Math.abs(nowMs - endedMs));
+    }
+
+    /** Begins a round for those of the queues that need promises. */
+    void begin(Collection<InputQueue> queues) {
+        List<InputQueue> asking = queues.stream()
+                .filter(queue -> queue.lanes().stream().anyMatch(Lane::needsPromises))
+                .toList();
+        Set<TopicPartition> own = asking.stream().map(InputQueue::partition).collect(Collectors.toSet());
+        Set<Part> writers = asking.stream()
+                .flatMap(queue -> plan.order().awaitedWriters(queue.topic()).stream())
+                .collect(Collectors.toSet());
+        long round = reading.beginRound();
+        running = CompletableFuture.supplyAsync(() -> read(round, own, writers), executor);
+        var unused = running.whenComplete((result, failure) -> wakeup.run());
+    }
+
+    /** Passes the result of a round to the queues, if there is one. */
+    void finish(Collection<InputQueue> queues) {
+        CompletableFuture<Result> done = running;
+        if (done == null || !done.isDone()) {
+            return;
+        }
+        running = null;
+        endedMs = reading.nowMs();
+        try {
+            Result result = done.join();
+            for (InputQueue queue : queues) {
+                Long end = result.ends.get(queue.partition());
+                if (end != null) {
+                    queue.onRound(result.round, end, result.promises);
+                }
+            }
+            isFailing = false;
+        } catch (CompletionException e) {
+            if (!isFailing) {
+                log.warn("Records wait, because the progress of their writers cannot be read: {}", e.getMessage());
+            }
+            isFailing = true;
+        }
+    }
+
+    private Result read(long round, Set<TopicPartition> own, Set<Part> writers) {
+        UpstreamProgress progress = upstream.computeIfAbsent(
+                writers, any -> new UpstreamProgress(plan.order().graph(), writers, plan::taskCount));
+        Map<String, Set<String>> topics = progress.topics();
+        Map<Input, Committed> commits = new HashMap<>();
+        for (String id : topics.keySet()) {
+            logClient.latestCommits(id).forEach((partition, commit) -> {
+                Position frontier = MergeState.decode(
+                                CommitMetadata.decode(commit.metadata()).order())
+                        .frontier();
+                commits.put(new Input(id, partition), new Committed(commit.offset(), frontier));
+            });
+        }
+        Set<TopicPartition> wanted = new HashSet<>(own);
+        topics.values().forEach(ofApplication -> ofApplication.forEach(topic -> addPartitions(topic, wanted)));
+        Map<TopicPartition, Long> ends = logClient.logEndOffsets(wanted);
+        topics.forEach((id, ofApplication) -> ends.forEach((partition, end) -> {
+            if (end > 0 && ofApplication.contains(partition.topic())) {
+                commits.computeIfAbsent(new Input(id, partition), any -> atBeginning(partition));
+            }
+        }));
+        Map<Long, Frontier.Promise> promises = progress.advance(new UpstreamProgress.Round(round, commits, ends));
+        // A queue of a task that has arrived since then has other writers.
+        Map<TopicPartition, Long> ownEnds = new HashMap<>(ends);
+        ownEnds.keySet().retainAll(own);
+        return new Result(round, ownEnds, promises);
+    }
+
+    /** Another application may create its repartition topics later, or never. */
+    private void addPartitions(String topic, Set<TopicPartition> into) {
+        int count = partitionCounts.compute(
+                topic, (any, known) -> known != null && known > 0 ? known : logClient.partitionCount(topic));
+        for (int partition = 0; partition < count; partition++) {
+            into.add(new TopicPartition(topic, partition));
+        }
+    }
+
+    private Committed atBeginning(TopicPartition partition) {
+        return new Committed(beginningOffsets.computeIfAbsent(partition, logClient::beginningOffset), Position.FIRST);
+    }
+}

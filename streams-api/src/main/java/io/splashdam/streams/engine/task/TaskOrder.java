@@ -1,0 +1,16 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.time.Sequencer;
+
+/**
+ * Says how a task keeps the order of its pipeline.
+ *
+ * @param sequencer is shared by all tasks that exchange records in memory
+ */
+public record TaskOrder(OrderPlan plan, Sequencer sequencer) {
+    /** Returns the order of a task that takes its records as they come. */
+    public static TaskOrder none() {
+        return new TaskOrder(OrderPlan.ARRIVAL, new Sequencer());
+    }
+}

@@ -1,0 +1,121 @@
+package io.splashdam.streams.engine.time;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the records of several inputs in the order of their positions. A record is taken when each other input has a
+ * later record, or has promised that it will get no earlier one.
+ *
+ * <pre>
+ *   a  5 7 9                  ─► 5 (a)  6 (b)  7 (a)     9 (a) waits until the frontier of b has reached 9
+ *   b  6      frontier 8      ─┘
+ * </pre>
+ *
+ * <p>Pure. Owned by the stream thread.
+ *
+ * @param <I> the type of an input
+ */
+public final class Merge<I extends Merge.Input> {
+    // Each input is in one of these three places.
+    private final PriorityQueue<Entry<I>> ready = new PriorityQueue<>();
+    private final List<Entry<I>> empty = new ArrayList<>();
+    private @Nullable Entry<I> current;
+
+    /** The lowest frontier of the empty inputs, for records that arrived up to {@link #limitRound}. */
+    private @Nullable Position limit;
+
+    private long limitRound;
+
+    /** A sequence of records, which keeps its order. */
+    public interface Input {
+        /** Returns true if the input has a record now. */
+        boolean hasNext();
+
+        /** Returns the position of that record. */
+        Position position();
+
+        /** Returns the first {@linkplain Frontier round} that began after that record was in the log. */
+        long round();
+
+        /**
+         * Called while the input has no record. Returns the position up to which the records of other inputs need not
+         * wait for it, if they have this {@link #round} or an earlier one.
+         */
+        Position frontier(long round);
+    }
+
+    private record Entry<I extends Input>(I input, int rank) implements Comparable<Entry<I>> {
+        @Override
+        public int compareTo(Entry<I> other) {
+            int order = input.position().compareTo(other.input.position());
+            return order != 0 ? order : rank - other.rank;
+        }
+    }
+
+    /** @param inputs if positions are equal, the record of an earlier input comes first */
+    public Merge(List<I> inputs) {
+        inputs.forEach(input -> empty.add(new Entry<>(input, empty.size())));
+    }
+
+    /** Looks at the empty inputs again. Must be called before {@link #next} if they may have changed. */
+    public void refresh() {
+        limit = null;
+        for (int i = empty.size() - 1; i >= 0; i--) {
+            if (empty.get(i).input.hasNext()) {
+                ready.add(empty.remove(i));
+            }
+        }
+    }
+
+    /** Returns the input whose record is next, or null if there is none or an earlier one may still arrive. */
+    public @Nullable I next() {
+        I first = first();
+        return first == null || (!empty.isEmpty() && mustWait(first)) ? null : first;
+    }
+
+    /** Returns the input with the earliest record, whether or not that has to wait. Null if all are empty. */
+    public @Nullable I first() {
+        Entry<I> last = current;
+        if (last != null && last.input.hasNext()) {
+            Entry<I> other = ready.peek();
+            if (other == null || last.compareTo(other) < 0) {
+                return last.input;
+            }
+            ready.add(last);
+        } else if (last != null) {
+            empty.add(last);
+            limit = null;
+        }
+        Entry<I> first = ready.poll();
+        current = first;
+        return first == null ? null : first.input;
+    }
+
+    private boolean mustWait(I first) {
+        if (limit != null && first.round() <= limitRound && first.position().compareTo(limit) <= 0) {
+            return false;
+        }
+        Position lowest = Position.LAST;
+        for (Entry<I> each : empty) {
+            lowest = Position.min(lowest, each.input.frontier(first.round()));
+        }
+        limit = lowest;
+        limitRound = first.round();
+        return first.position().compareTo(lowest) > 0;
+    }
+
+    /** Returns the inputs for which the earliest record waits. */
+    public List<I> awaited() {
+        I first = first();
+        if (first == null || !mustWait(first)) {
+            return List.of();
+        }
+        return empty.stream()
+                .map(Entry::input)
+                .filter(input -> first.position().compareTo(input.frontier(first.round())) > 0)
+                .toList();
+    }
+}

@@ -1,0 +1,197 @@
+package io.splashdam.streams.engine.time;
+
+import io.splashdam.streams.engine.time.PipelineGraph.Part;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Says where one application has to keep the order of its pipeline (ADR 97). Topics have their names in its topology.
+ * Immutable.
+ */
+public final class OrderPlan {
+    /** The plan of {@code processing.order=arrival}: each task takes its records by timestamp, as in Kafka Streams. */
+    public static final OrderPlan ARRIVAL = new OrderPlan("", false, List.of());
+
+    private final PipelineGraph graph;
+    private final Observers observers;
+    private final int applicationIndex;
+    private final Map<Integer, Part> parts = new HashMap<>();
+    private final Map<Integer, CallStages> stages = new HashMap<>();
+    private final Map<String, List<Part>> awaitedWriters = new HashMap<>();
+    private final Set<Integer> ordered = new HashSet<>();
+    private final Set<Integer> sequenced = new HashSet<>();
+    private final Set<String> withPositions = new HashSet<>();
+    private final Set<String> deliveredAtOnce = new HashSet<>();
+
+    /** An application of the pipeline. Its sources have the topics of their patterns, and the default extractor. */
+    public record Application(String id, ProcessorTopology topology) {
+        String logTopic(String topic) {
+            return topology.isRepartition(topic) ? id + "-" + topic : topic;
+        }
+
+        boolean isRepartition(String logTopic) {
+            return logTopic.startsWith(id + "-") && topology.isRepartition(logTopic.substring(id.length() + 1));
+        }
+    }
+
+    /**
+     * Creates the plan of one application.
+     *
+     * @param isLocal true if it has {@code exchange=local}
+     * @param pipeline all applications that keep the order, including this one
+     */
+    public OrderPlan(String applicationId, boolean isLocal, List<Application> pipeline) {
+        this.graph = new PipelineGraph(pipeline);
+        this.observers = new Observers(graph);
+        this.applicationIndex =
+                pipeline.stream().map(Application::id).sorted().toList().indexOf(applicationId);
+        graph.parts().stream()
+                .filter(part -> part.application().id().equals(applicationId))
+                .forEach(part -> parts.put(part.subTopology().id(), part));
+        for (Part part : parts.values()) {
+            findAwaitedWriters(part, isLocal);
+        }
+        parts.values().forEach(this::findPositionedOutputs);
+        for (Part part : parts.values()) {
+            if (!stages.containsKey(part.subTopology().id())) {
+                planTogether(isLocal ? graph.connected(part) : List.of(part), isLocal);
+            }
+        }
+    }
+
+    private void findAwaitedWriters(Part reader, boolean isLocal) {
+        Application own = reader.application();
+        for (SourceNode source : reader.subTopology().sources()) {
+            for (String topic : source.topics()) {
+                boolean isRepartition = own.topology().isRepartition(topic);
+                // The exchange of another application is unknown, so it may be local.
+                if (needsPositions(reader, source, topic)
+                        && !graph.writers(own.logTopic(topic)).isEmpty()
+                        && !graph.leadsBack(
+                                own.logTopic(topic),
+                                reader,
+                                part -> !part.application().equals(own) || (isLocal && !isRepartition))) {
+                    awaitedWriters.put(topic, graph.writers(own.logTopic(topic)));
+                }
+            }
+        }
+    }
+
+    /** A store that is restored from its input needs the order of the log. */
+    private boolean needsPositions(Part reader, SourceNode source, String topic) {
+        return observers.needsOrder(reader, source.name())
+                && reader.subTopology().stores().stream().noneMatch(store -> topic.equals(store.sourceTopic()));
+    }
+
+    private void findPositionedOutputs(Part writer) {
+        writer.subTopology().sinks().forEach(sink -> {
+            String topic = sink.topic();
+            boolean isForOthers = graph.readers(writer.application().logTopic(topic)).stream()
+                    .filter(reader -> !reader.application().equals(writer.application()))
+                    .anyMatch(reader -> reader.subTopology().sources().stream()
+                            .anyMatch(source ->
+                                    source.topics().contains(topic) && needsPositions(reader, source, topic)));
+            if (isForOthers || awaitedWriters.containsKey(topic)) {
+                withPositions.add(topic);
+            }
+        });
+    }
+
+    /** Plans sub-topologies that take their records in one order. */
+    private void planTogether(Collection<Part> together, boolean isLocal) {
+        ProcessorTopology topology = together.iterator().next().application().topology();
+        List<SubTopology> all = together.stream().map(Part::subTopology).toList();
+        Set<String> orderedNodes = all.stream()
+                .flatMap(part -> part.nodes().stream().map(node -> node.name()).filter(node -> needsOrder(part, node)))
+                .collect(Collectors.toSet());
+        Map<Boolean, Set<String>> written = all.stream()
+                .flatMap(part -> part.sinks().stream())
+                .map(sink -> sink.topic())
+                .collect(Collectors.partitioningBy(
+                        topic -> isLocal && topology.isRepartition(topic), Collectors.toSet()));
+        Set<String> exchanges = written.getOrDefault(true, Set.of());
+        CallStages calls = new CallStages(all, orderedNodes::contains, exchanges::contains);
+        boolean isSequenced = !calls.calls().isEmpty()
+                || written.getOrDefault(false, Set.of()).stream().anyMatch(withPositions::contains);
+        withPositions.removeAll(exchanges);
+        // A single exchange keeps the order in batches too, which read their keys ahead.
+        if (isSequenced || exchanges.size() > 1) {
+            exchanges.stream().filter(awaitedWriters::containsKey).forEach(deliveredAtOnce::add);
+        }
+        for (SubTopology part : all) {
+            stages.put(part.id(), calls);
+            if (!orderedNodes.isEmpty()) {
+                ordered.add(part.id());
+            }
+            if (isSequenced) {
+                sequenced.add(part.id());
+            }
+        }
+    }
+
+    public PipelineGraph graph() {
+        return graph;
+    }
+
+    /** Returns the number that orders the applications of the pipeline when they read the same record. */
+    public int applicationIndex() {
+        return applicationIndex;
+    }
+
+    /** Returns true if the tasks of a sub-topology take their records by position. */
+    public boolean isOrdered(int subTopology) {
+        return ordered.contains(subTopology);
+    }
+
+    /** Returns true if these tasks need a {@link Sequencer}. */
+    public boolean isSequenced(int subTopology) {
+        return sequenced.contains(subTopology);
+    }
+
+    /** Returns true if a node, or one behind it, can observe the order and the number of its records. */
+    public boolean needsOrder(SubTopology part, String node) {
+        Part own = parts.get(part.id());
+        return own != null && observers.needsOrder(own, node);
+    }
+
+    public CallStages stages(int subTopology) {
+        return stages.getOrDefault(subTopology, CallStages.NONE);
+    }
+
+    /** Returns the writers whose records the reader of a topic merges. Without any, it is read like a source. */
+    public List<Part> awaitedWriters(String topic) {
+        return awaitedWriters.getOrDefault(topic, List.of());
+    }
+
+    /** Returns the sub-topologies of all applications for whose progress records may wait. */
+    public Set<Part> upstream() {
+        return awaitedWriters.values().stream()
+                .flatMap(List::stream)
+                .flatMap(part -> graph.upstream(part).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns true if the records for a topic carry their writer and position. */
+    public boolean hasPositions(String topic) {
+        return withPositions.contains(topic);
+    }
+
+    /** Returns true if a record passes the operators behind an exchange in memory before its writer continues. */
+    public boolean isDeliveredAtOnce(String topic) {
+        return deliveredAtOnce.contains(topic);
+    }
+
+    /** See {@link Part#writer}. */
+    public long writer(int subTopology, int partition) {
+        return Objects.requireNonNull(parts.get(subTopology)).writer(partition);
+    }
+}

@@ -1,0 +1,118 @@
+package io.splashdam.streams.engine.time;
+
+import java.util.Arrays;
+
+/**
+ * The place of a record in the one order of its pipeline. Positions are compared number by number.
+ *
+ * <pre>
+ *   logical time │ source: table or stream, topic, partition │ offset │ path: which child, at each step
+ * </pre>
+ *
+ * <p>Positions order records, and never identify them. An instance is mutable, so that a record needs no allocation, and
+ * is owned by one thread.
+ */
+public final class Position implements Comparable<Position> {
+    /** Precedes all records. Must not be modified. */
+    public static final Position FIRST = new Position();
+
+    /** Follows all records. Must not be modified. */
+    public static final Position LAST = new Position().append(Long.MAX_VALUE);
+
+    /** The numbers that describe the source record. */
+    private static final int SOURCE_RECORD_LENGTH = 3;
+
+    private long[] numbers = new long[SOURCE_RECORD_LENGTH + 3];
+    private int length;
+
+    /** Returns the number that orders source partitions at equal times. It is the same in every deployment. */
+    public static long source(String topic, int partition, boolean isTable) {
+        return (isTable ? 0 : 1L << 62) | (topic.hashCode() & 0x3fff_ffffL) << 32 | Integer.toUnsignedLong(partition);
+    }
+
+    public static Position min(Position one, Position other) {
+        return one.compareTo(other) <= 0 ? one : other;
+    }
+
+    public static Position max(Position one, Position other) {
+        return one.compareTo(other) >= 0 ? one : other;
+    }
+
+    /** Removes all numbers, which makes this position equal to {@link #FIRST}. */
+    public Position clear() {
+        length = 0;
+        return this;
+    }
+
+    public Position append(long number) {
+        if (length == numbers.length) {
+            numbers = Arrays.copyOf(numbers, 2 * length);
+        }
+        numbers[length++] = number;
+        return this;
+    }
+
+    /** Makes this the position of a source record. */
+    public Position set(long logicalTimeMs, long source, long offset) {
+        numbers[0] = logicalTimeMs;
+        numbers[1] = source;
+        numbers[2] = offset;
+        length = SOURCE_RECORD_LENGTH;
+        return this;
+    }
+
+    public Position set(Position other) {
+        return set(other.numbers, 0, other.length);
+    }
+
+    /** Copies the numbers from {@code from} to {@code to} (exclusive). */
+    public Position set(long[] source, int from, int to) {
+        length = to - from;
+        if (numbers.length < length) {
+            numbers = new long[2 * length];
+        }
+        // A loop is faster than System.arraycopy for so few numbers.
+        for (int i = 0; i < length; i++) {
+            numbers[i] = source[from + i];
+        }
+        return this;
+    }
+
+    public Position copy() {
+        return new Position().set(this);
+    }
+
+    /** Returns a copy without the path. It precedes everything that is derived from the same source record. */
+    public Position sourceRecord() {
+        return new Position().set(numbers, 0, Math.min(length, SOURCE_RECORD_LENGTH));
+    }
+
+    public int length() {
+        return length;
+    }
+
+    /** Returns a number, or 0 behind the last one. */
+    public long number(int index) {
+        return index < length ? numbers[index] : 0;
+    }
+
+    /** Returns the logical time in milliseconds since 1970, or -1 for {@link #FIRST}. */
+    public long timeMs() {
+        return length == 0 ? -1 : numbers[0];
+    }
+
+    @Override
+    public int compareTo(Position other) {
+        for (int i = 0, common = Math.min(length, other.length); i < common; i++) {
+            if (numbers[i] != other.numbers[i]) {
+                return Long.compare(numbers[i], other.numbers[i]);
+            }
+        }
+        return length - other.length;
+    }
+
+    @Override
+    public String toString() {
+        return Arrays.toString(Arrays.copyOf(numbers, length));
+    }
+}

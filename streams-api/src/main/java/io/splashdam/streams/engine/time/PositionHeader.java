@@ -1,0 +1,85 @@
+package io.splashdam.streams.engine.time;
+
+import io.splashdam.state.ByteSink;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes and reads the last header of a record in a topic of the user that a later part of the pipeline reads.
+ *
+ * <pre>
+ *   splashdam.position   version:1  writer  number*      zig-zag varints
+ * </pre>
+ */
+public final class PositionHeader {
+    /** The writer of records that do not name one. */
+    public static final long NO_WRITER = 0;
+
+    private static final String KEY = "splashdam.position";
+    private static final byte VERSION = 1;
+
+    private PositionHeader() {}
+
+    /** Returns the headers with that of a position. */
+    public static List<Header> add(List<Header> headers, long writer, Position position, ByteSink buffer) {
+        buffer.clear();
+        buffer.writeByte(VERSION);
+        buffer.writeVarlong(writer);
+        for (int i = 0; i < position.length(); i++) {
+            buffer.writeVarlong(position.number(i));
+        }
+        Header added = new RecordHeader(KEY, Arrays.copyOf(buffer.array(), buffer.size()));
+        if (headers.isEmpty()) {
+            return List.of(added);
+        }
+        List<Header> all = new ArrayList<>(remove(headers));
+        all.add(added);
+        return all;
+    }
+
+    /** Returns the headers without that of a position. */
+    public static List<Header> remove(List<Header> headers) {
+        if (find(headers) == null) {
+            return headers;
+        }
+        return headers.size() == 1
+                ? List.of()
+                : headers.stream().filter(header -> !KEY.equals(header.key())).toList();
+    }
+
+    /** Reads the position of a record, and returns its writer. Returns {@link #NO_WRITER} if it has no valid header. */
+    public static long read(List<Header> headers, Position into) {
+        Header header = find(headers);
+        byte[] value = header == null ? null : header.value();
+        if (value == null || value.length == 0 || value[0] != VERSION) {
+            return NO_WRITER;
+        }
+        try {
+            ByteBuffer bytes = ByteBuffer.wrap(value).position(1);
+            long writer = Varlongs.read(bytes);
+            into.clear();
+            while (bytes.hasRemaining()) {
+                into.append(Varlongs.read(bytes));
+            }
+            return writer;
+        } catch (BufferUnderflowException e) {
+            return NO_WRITER;
+        }
+    }
+
+    /** Interceptors of the producer may have added headers behind it. */
+    private static @Nullable Header find(List<Header> headers) {
+        for (int i = headers.size() - 1; i >= 0; i--) {
+            if (KEY.equals(headers.get(i).key())) {
+                return headers.get(i);
+            }
+        }
+        return null;
+    }
+}

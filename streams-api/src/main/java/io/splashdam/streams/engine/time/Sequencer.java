@@ -1,0 +1,163 @@
+package io.splashdam.streams.engine.time;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the order of records while they pass a task, or all tasks that exchange records in memory. It knows the position
+ * of the current record, and lets records wait behind earlier ones whose asynchronous calls are open.
+ *
+ * <pre>
+ *   orders ─► mapAsync ─► │ call 5 (open)  price 6  call 7 (done) │ ─► join      one queue before each
+ *   prices ─────────────► │                                       │ ─► table     {@linkplain CallStages stage}
+ * </pre>
+ *
+ * <p>The queues are never stored, because a commit waits for all calls. Pure. Owned by the stream thread.
+ */
+public final class Sequencer {
+    /** The sources stop while so many records wait. */
+    private static final int MAX_WAITING_RECORDS = 8192;
+
+    private final Position current = new Position();
+    private final Position child = new Position();
+    private long children;
+
+    /** The queue with the index {@code i} leads from stage {@code i} to the next one. */
+    private final List<Deque<Ticket>> queues = new ArrayList<>();
+
+    private int waiting;
+
+    /** The place of a record in a queue. */
+    public static final class Ticket {
+        private final Position position;
+        private final int stage;
+        private @Nullable Runnable action;
+
+        private Ticket(Position position, int stage) {
+            this.position = position;
+            this.stage = stage;
+        }
+
+        /** Sets what is done when it is the record's turn. Until then, all later records wait. */
+        public void complete(Runnable whenDue) {
+            action = whenDue;
+        }
+    }
+
+    /** Leads from one stage to a later one. */
+    public final class Gate {
+        private final int from;
+        private final int to;
+
+        private Gate(int from, int to) {
+            this.from = from;
+            this.to = to;
+        }
+
+        /** Returns true if no record waits, so that the next one needs no ticket. */
+        public boolean isOpen() {
+            return areEmpty(from, to);
+        }
+
+        /** Reserves a place for the current record. */
+        public Ticket reserve() {
+            Ticket ticket = new Ticket(nextChild().copy(), to);
+            queues.get(from).add(ticket);
+            waiting++;
+            return ticket;
+        }
+
+        /** Runs an action now, or behind the records that wait. */
+        public void run(Runnable action) {
+            if (isOpen()) {
+                action.run();
+            } else {
+                reserve().complete(action);
+            }
+        }
+    }
+
+    /** Returns a gate. It is always open unless {@code to} is the later stage. */
+    public Gate gate(int from, int to) {
+        while (queues.size() < to) {
+            queues.add(new ArrayDeque<>());
+        }
+        return new Gate(from, to);
+    }
+
+    /** Called before a record is processed. */
+    public void begin(Position position) {
+        current.set(position);
+        children = 0;
+    }
+
+    /** Advances {@link #child} to the next record that is derived from the current one, and returns it. */
+    public Position nextChild() {
+        return child.set(current).append(children++);
+    }
+
+    /** Returns the position of the last derived record. It is always the same object. */
+    public Position child() {
+        return child;
+    }
+
+    /** Returns a position that is not after any later result. No record may be waiting. */
+    public Position frontier() {
+        return current.sourceRecord();
+    }
+
+    /** Gives what no record causes, such as a punctuation by the wall clock, the position of the earliest waiting record. */
+    public void beginWithoutRecord() {
+        for (int i = queues.size() - 1; i >= 0; i--) {
+            if (!queues.get(i).isEmpty()) {
+                begin(queues.get(i).getFirst().position.sourceRecord());
+                return;
+            }
+        }
+    }
+
+    /** Runs the actions whose turn has come. Returns true if there were any. */
+    public boolean release() {
+        boolean hasReleased = false;
+        for (int i = 0; i < queues.size(); i++) {
+            Deque<Ticket> queue = queues.get(i);
+            for (Ticket first = queue.peek(); first != null && first.action != null; first = queue.peek()) {
+                queue.remove();
+                hasReleased = true;
+                if (areEmpty(i + 1, first.stage)) {
+                    waiting--;
+                    begin(first.position);
+                    first.action.run();
+                } else {
+                    queues.get(i + 1).add(first);
+                }
+            }
+        }
+        return hasReleased;
+    }
+
+    private boolean areEmpty(int from, int to) {
+        for (int i = from; i < to; i++) {
+            if (!queues.get(i).isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns true if records may have to wait. */
+    public boolean hasGates() {
+        return !queues.isEmpty();
+    }
+
+    public boolean isEmpty() {
+        return waiting == 0;
+    }
+
+    public boolean isFull() {
+        return waiting >= MAX_WAITING_RECORDS;
+    }
+}
