@@ -27,6 +27,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows docs/tutorial.md with real processes. {@code StarterProjectIT} runs the tests of the same project. */
 class TutorialIT {
@@ -84,6 +86,19 @@ class TutorialIT {
         expectSums(Duration.ofHours(12));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 12})
+    void sumsAreExactWithAnyNumberOfPartitions(int partitions) throws Exception {
+        Tutorial tutorial = new Tutorial(project);
+        sql(Files.readString(project.resolve("tables.sql")));
+        Files.writeString(project.resolve("quakes.properties"), "broker.num.partitions=" + partitions + "\n", APPEND);
+        writtenLines = reports.size();
+
+        tutorial.run(TO_THE_END, 0);
+
+        expectSums(Duration.ofHours(24));
+    }
+
     private void killWhileReportsArrive(Tutorial tutorial) throws Exception {
         Process process = tutorial.start(RUN + " --listen 9092 --http 7070");
         try {
@@ -135,6 +150,9 @@ class TutorialIT {
                 totals.merge(fields[3], 1, Integer::sum);
             }
         }
+        assertThat(sql("SELECT SUM(quakes) FROM periods"))
+                .containsExactly(Integer.toString(
+                        totals.values().stream().mapToInt(Integer::intValue).sum()));
         assertThat(sql("SELECT CONCAT_WS(' ', network, CAST(EXTRACT(EPOCH FROM starts) AS BIGINT), quakes,"
                         + " CAST(strongest * 100 AS INT)) FROM periods"))
                 .containsExactlyInAnyOrderElementsOf(periods.entrySet().stream()
