@@ -5,15 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.Retry;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -152,6 +160,56 @@ class GrowingTopicsIT {
 
         Rig.eventually(
                 () -> assertThat(app.<String, String>store("all").get("k")).isEqualTo("v"));
+    }
+
+    /** Watermarks, delays and retries have stores too, but these do not depend on which keys a partition has. */
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "MEMBER, false", "MEMBER, true"})
+    void stateBehindAFixedRepartitioningOutlivesNewPartitions(Mode mode, boolean isRestarted) throws Exception {
+        Consumer<StreamsBuilder> topology = builder -> builder.stream(
+                        "in", Consumed.<String, String>as("in").withWatermarks(Watermarks.ascending()))
+                .delay(Duration.ofMillis(1))
+                .retry(Retry.after(Duration.ofMillis(1)))
+                .mapValues(value -> value)
+                .selectKey((key, value) -> "all")
+                .repartition(Repartitioned.numberOfPartitions(3))
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(100)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .count()
+                .toStream()
+                .map((window, count) -> KeyValue.pair("all", window.window().start() + ": " + count))
+                .to("out");
+        rig.grow("in", 2);
+        writeToEachPartition(2, 10, 110);
+        KafkaStreams app = rig.start(mode, topology, WATCHFUL);
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("0: 2"));
+        if (isRestarted) {
+            app.close();
+        }
+
+        rig.grow("in", 4);
+        if (isRestarted) {
+            app = rig.start(mode, topology, WATCHFUL);
+        }
+        writeToEachPartition(4, 120);
+        Rig.catchUp(app);
+        writeToEachPartition(4, 210);
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("0: 2", "100: 6"));
+    }
+
+    private void writeToEachPartition(int partitions, long... timestampsMs) {
+        for (int partition = 0; partition < partitions; partition++) {
+            int wanted = partition;
+            byte key = (byte) IntStream.rangeClosed('a', 'z')
+                    .filter(each -> PartitionHash.partition(new byte[] {(byte) each}, 0, 1, partitions) == wanted)
+                    .findFirst()
+                    .orElseThrow();
+            for (long timestampMs : timestampsMs) {
+                rig.lines.writeByKey("in", Character.toString(key), "v", timestampMs);
+            }
+        }
     }
 
     @ParameterizedTest

@@ -167,6 +167,11 @@ public final class Embedded implements LogClient {
     }
 
     @Override
+    public void growTopic(String topic, int partitions) {
+        client.growTopic(topic, partitions);
+    }
+
+    @Override
     public Map<String, String> topicSettings(String topic) {
         Map<String, String> found = new HashMap<>();
         TopicImage image = client.cluster().topic(topic);

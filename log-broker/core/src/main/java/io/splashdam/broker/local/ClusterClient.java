@@ -102,9 +102,12 @@ public final class ClusterClient implements GroupOffsets, AutoCloseable {
         });
     }
 
-    /** Waits until the metadata of this node has a topic that another node has created. */
-    void awaitTopic(String topic) {
-        awaitImage("topic '" + topic + "'", now -> now.topic(topic) != null);
+    /** Waits until the metadata of this node has the partitions of a topic that another node has created. */
+    void awaitTopic(String topic, int partitionCount) {
+        awaitImage("topic '" + topic + "'", now -> {
+            TopicImage found = now.topic(topic);
+            return found != null && found.partitions() >= partitionCount;
+        });
     }
 
     private void awaitImage(String target, Predicate<ClusterImage> condition) {

@@ -95,7 +95,7 @@ public final class LocalClient {
             throw new LocalException(outcome.error(), outcome.message());
         }
         if (cluster != null) {
-            cluster.awaitTopic(topic);
+            cluster.awaitTopic(topic, 1);
         }
         return outcome.isDone();
     }
@@ -106,6 +106,25 @@ public final class LocalClient {
         }
         return topics.create(new NewTopic(topic, partitionCount, -1, configs), false)
                 .join();
+    }
+
+    /**
+     * Adds partitions to a topic unless it has that many.
+     *
+     * @throws LocalException if the topic does not exist or may not grow
+     */
+    public void growTopic(String topic, int partitionCount) {
+        if (partitionCount(topic) >= partitionCount) {
+            return;
+        }
+        Outcome outcome =
+                topics.addPartitions(topic, partitionCount, null, false).join();
+        if (!outcome.isDone() && outcome.error() != ErrorCode.INVALID_PARTITIONS) {
+            throw new LocalException(outcome.error(), outcome.message());
+        }
+        if (cluster != null) {
+            cluster.awaitTopic(topic, partitionCount);
+        }
     }
 
     /**

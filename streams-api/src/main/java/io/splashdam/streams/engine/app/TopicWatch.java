@@ -225,11 +225,11 @@ final class TopicWatch implements AutoCloseable {
             part.sources().stream().flatMap(source -> source.topics().stream()).forEach(topic -> {
                 int before = plan.tasks().repartitionPartitionCounts().getOrDefault(topic, 0);
                 int after = next.tasks().repartitionPartitionCounts().getOrDefault(topic, 0);
-                if (before != after && before > 0 && !part.stores().isEmpty()) {
+                if (before != after && before > 0 && !part.storesByKey().isEmpty()) {
                     throw new StartFailure(
                             StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
                             "The source topics now have the partitions " + next.sourcePartitions() + ", so the keys of"
-                                    + " store " + part.stores().get(0).name() + " would be spread over " + after
+                                    + " store " + part.storesByKey().get(0) + " would be spread over " + after
                                     + " tasks instead of " + before
                                     + ". Reset the application with `splashdam reset`. Repartitioned.numberOfPartitions prevents this");
                 }

@@ -207,7 +207,8 @@ public final class Graph {
                 new StoreSpec(store, ValueLayout.PLAIN, true),
                 StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde())
                         .withRelease(StoreSerdes.Release.BY_WALL_CLOCK));
-        builder.add(new ProcessorNode(name, List.of(parent), operator.apply(store), List.of(store)));
+        builder.add(new ProcessorNode(
+                name, List.of(parent), OperatorFactory.holding(operator.apply(store)), List.of(store)));
     }
 
     /** Adds a store, once even where several processors bring the same one. */

@@ -34,6 +34,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -50,6 +51,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -263,6 +265,20 @@ public final class KafkaCluster implements LogClient {
                 "creating topic " + topic,
                 client -> client.createTopics(List.of(wanted)).all(),
                 TopicExistsException.class);
+    }
+
+    @Override
+    public void growTopic(String topic, int partitions) {
+        String what = "adding partitions to topic " + topic;
+        for (long sinceMs = InstantSource.system().millis(); partitionCount(topic) < partitions; ) {
+            // The controller refuses if the topic has grown already, which a broker may learn later.
+            admin.callOrNull(
+                    what,
+                    client -> client.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions)))
+                            .all(),
+                    InvalidPartitionsException.class);
+            admin.backOff(sinceMs, what);
+        }
     }
 
     @Override

@@ -93,6 +93,11 @@ public interface LogClient {
      */
     void createTopicIfAbsent(String topic, int partitions, Map<String, String> config);
 
+    /** Adds partitions to an existing topic unless it has that many. Returns when {@link #partitionCount} includes them. */
+    default void growTopic(String topic, int partitions) {
+        throw new UnsupportedOperationException("Expected a log that can add partitions to " + topic);
+    }
+
     /** Returns the settings in effect for an existing topic and its {@link #REPLICATION_FACTOR}, as far as they are known. */
     default Map<String, String> topicSettings(String topic) {
         return Map.of();

@@ -64,7 +64,9 @@ final class TaskStores {
             topicConfig.putIfAbsent("delete.retention.ms", Long.toString(DELETE_RETENTION_MS));
             logClient.createTopicIfAbsent(topic, tasks, topicConfig);
             int present = logClient.partitionCount(topic);
-            if (present != tasks) {
+            if (present != tasks && mayGrow(part, tasks, present)) {
+                logClient.growTopic(topic, tasks);
+            } else if (present != tasks) {
                 throw new StartFailure(
                         StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
                         "Changelog " + topic + " has " + present + " partitions, but its sub-topology has " + tasks
@@ -72,6 +74,15 @@ final class TaskStores {
                                 + " application with `splashdam reset`");
             }
         });
+    }
+
+    /** A changelog is larger than the plan if another instance has noticed the new partitions of a source first. */
+    private boolean mayGrow(SubTopology part, int tasks, int present) {
+        return part.storesByKey().isEmpty()
+                && (present < tasks
+                        || part.sources().stream()
+                                .flatMap(source -> source.topics().stream())
+                                .anyMatch(topic -> logClient.partitionCount(topic) >= present));
     }
 
     /** Opens the existing stores of a task. Returns null if the sub-topology has no stores. */

@@ -41,6 +41,11 @@ public interface OperatorSpec {
         return false;
     }
 
+    /** Returns true if the stores of the operator, if it has any, require that a key always reaches the same task. */
+    default boolean keepsStateByKey() {
+        return !emitsWatermarks();
+    }
+
     /** Returns true for a processor of the application, which may use its stores and the time in any way. */
     default boolean isCustom() {
         return false;

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.topology;
 import io.splashdam.state.StoreSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Describes a set of nodes that are connected without a topic between them. Each task runs them for one partition.
@@ -34,6 +35,16 @@ public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stor
         return childrenOf(source.name()).stream()
                 .anyMatch(child ->
                         child instanceof ProcessorNode node && node.operator().isTableSource());
+    }
+
+    /** Returns the stores that would miss their keys if the sub-topology had another number of tasks. */
+    public List<String> storesByKey() {
+        return nodes.stream()
+                .flatMap(node -> node instanceof ProcessorNode processor
+                                && processor.operator().keepsStateByKey()
+                        ? processor.stores().stream()
+                        : Stream.empty())
+                .toList();
     }
 
     /** Returns the nodes that write to topics. */
