@@ -97,7 +97,7 @@ public final class Expiry {
             nowMs = recordMs;
         }
         if (!usesWatermarks) {
-            timeMs = recordMs;
+            timeMs = Math.max(timeMs, store.timeOf(recordMs));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.state;
 
+import java.util.function.LongUnaryOperator;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -41,6 +42,7 @@ public final class RawStore {
     private final CacheLimit limit;
     private final StoreCache cache;
     private final StoreSegments storeSegments;
+    private @Nullable LongUnaryOperator clock;
 
     /** The slots that are not in the backend yet, by key. Guarded by {@link #lock}, because queries fill it. */
     private final NavigableMap<byte[], Integer> sortedUnwritten = new TreeMap<>(Arrays::compareUnsigned);
@@ -138,6 +140,22 @@ public final class RawStore {
     /** Returns the segments of a window, session or versioned store. All views of the store share them. */
     StoreSegments segments() {
         return storeSegments;
+    }
+
+    /**
+     * Limits the stream time by which entries expire. Must be called before the first record.
+     *
+     * @param timeOf returns the time to which a timestamp may advance the store, or -1
+     */
+    public void setClock(LongUnaryOperator timeOf) {
+        clock = timeOf;
+    }
+
+    /** The history of a versioned store must reach up to its latest version. */
+    long timeOf(long timestampMs) {
+        return clock == null || spec().shape().kind() == StoreShape.Kind.VERSIONED
+                ? timestampMs
+                : clock.applyAsLong(timestampMs);
     }
 
     /**

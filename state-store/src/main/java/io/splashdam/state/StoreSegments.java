@@ -119,9 +119,9 @@ final class StoreSegments {
         if (usesWatermarks) {
             restore();
         } else {
-            advance(timeMs);
-        }
-        long segment = timeMs / shape.segmentMs();
+ advance(store.timeOf(timeMs));
+ }
+ long segment = timeMs / shape.segmentMs();
         if (segment < firstKept) {
             return -1;
         }
@@ -348,7 +348,7 @@ final class StoreSegments {
         if (usesWatermarks) {
             streamTimeMs = time(WATERMARK);
         } else {
-            long lastMs = last < 0 ? UNKNOWN_MS : last * shape.segmentMs();
+            long lastMs = last < 0 ? UNKNOWN_MS : store.timeOf(last * shape.segmentMs());
             // The watermark is present if an earlier run closed the last windows at the end of its input.
             streamTimeMs = Math.max(lastMs, time(WATERMARK));
         }

@@ -86,7 +86,7 @@ class ChangedExchangeIT {
         }
     }
 
-    /** Windows without watermarks lose their order when they leave the local exchange, which needs a confirmation. */
+    /** Windows lose their order with {@code exchange=topic}, which needs a confirmation. */
     private KafkaStreams startAccepting(String exchange) {
         Mode mode = exchange.equals("local") ? Mode.EMBEDDED : Mode.MEMBER;
         return rig.start(
@@ -176,7 +176,7 @@ class ChangedExchangeIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"table", "merged", "alone"})
-    void aProcessorThatJoinsLeavesTheLocalExchangeOnlyWithAConfirmation(String prices) {
+    void aProcessorThatJoinsLosesItsOrderOnlyWithAConfirmation(String prices) {
         rig.create("prices");
         Consumer<StreamsBuilder> join = builder -> {
             KStream<Object, Object> in = builder.stream("in");
@@ -192,24 +192,24 @@ class ChangedExchangeIT {
         };
         rig.start(Mode.EMBEDDED, join).close();
         if (prices.equals("alone")) {
-            rig.start(Mode.EMBEDDED, join, "exchange", "packed");
+            rig.start(Mode.EMBEDDED, join, "exchange", "topic");
         } else {
-            assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, join, "exchange", "packed"))
-                    .hasMessageContainingAll("process (ChangedExchangeIT.java", "exchange@packed");
+            assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, join, "exchange", "topic"))
+                    .hasMessageContainingAll("process (ChangedExchangeIT.java", "exchange@topic");
         }
     }
 
     @Test
-    void aJoinWithATableLeavesTheLocalExchangeOnlyWithAConfirmation() {
+    void aJoinWithATableLosesItsOrderOnlyWithAConfirmation() {
         rig.create("prices");
         Consumer<StreamsBuilder> join = builder -> builder.stream("in")
                 .selectKey((key, item) -> item)
                 .join(builder.table("prices"), (item, price) -> price)
                 .to("out");
         rig.start(Mode.EMBEDDED, join).close();
-        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, join, "exchange", "packed"))
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, join, "exchange", "packed", "processing.order", "arrival"))
                 .hasMessageContainingAll("join (ChangedExchangeIT.java", "state.changes.accept=exchange@packed");
-        rig.start(Mode.EMBEDDED, join, "exchange", "packed", "state.changes.accept", "exchange@packed");
+        rig.start(Mode.EMBEDDED, join, "exchange", "packed");
     }
 
     @Test

@@ -534,18 +534,5 @@ class HeldWatermarkIT {
                 .untilAsserted(() -> assertThat(app.failure()).isNull());
     }
 
-    @Test
-    void onlyDelaysBeforeOwnTopicsWithWindowsAreWarnedOf() {
-        StreamsBuilder builder = new StreamsBuilder();
-        KStream<String, String> in = source(builder, "in");
-        windows(in.delay(ofMillis(1)).repartition());
-        in.delay(ofMillis(1)).to("unread");
-        in.delay(ofMillis(1), Held.as("overtaken")).to("other");
-        windows(source(builder, "other"));
 
-        assertThat(new Upstream(builder.build()).delaysBeforeOwnTopics())
-                .singleElement()
-                .asString()
-                .contains("overtaken");
-    }
 }

@@ -51,7 +51,6 @@ class ScopeTest {
     void anApplicationDoesNotClaimTheTopicsOfOneWithALongerOrShorterId() {
         Set<String> topics = Set.of(
                 "a-x-changelog",
-                "a-watermarks-d25-changelog",
                 "a-KSTREAM-MAP-0000000001-repartition",
                 "a-store-definitions",
                 "a-b-own-changelog",
@@ -69,7 +68,6 @@ class ScopeTest {
 
         assertThat(shorter.own())
                 .containsExactlyInAnyOrder(
-                        "a-watermarks-d25-changelog",
                         "a-KSTREAM-MAP-0000000001-repartition",
                         "a-store-definitions",
                         "a-b-own-changelog");

@@ -79,7 +79,7 @@ final class CallGroups {
     /** These nodes have no function of the application. */
     private static boolean servesParent(Node node) {
         return node.method().equals("stream")
-                || (node.name().endsWith("-watermarks") && node.method().equals("table"))
+                
                 || methodOf(node).equals("toStream");
     }
 

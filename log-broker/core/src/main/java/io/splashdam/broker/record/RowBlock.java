@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * repartition topic (ADR 89). The broker does not look into blocks; applications and tools do.
  *
  * <pre>
- *   block  "splashdam-rows" kind:1 ( row* | writer ( position row )* | watermarks )
- *   position  count  difference-to-the-previous-position*
+ *   block  "splashdam-rows" kind:1 ( row* | writer ( stamp row )* )
+ *   stamp  count  difference-to-the-previous-stamp*      the position and the time of the row
  *   row    timestamp-delta  length key  length value  count ( length name  length value )*
  * </pre>
  *
@@ -32,8 +32,8 @@ public final class RowBlock {
     private final int end;
     private final Kind kind;
     private final long writer;
-    private long[] position = {};
-    private int positionLength;
+    private long[] stamp = {};
+    private int stampLength;
     private int rows;
     private long timestampMs;
     private int keyAt;
@@ -47,8 +47,7 @@ public final class RowBlock {
         ROWS(1),
         /** Rows whose values are null or empty, because no operator reads them. */
         ROWS_WITHOUT_VALUES(2),
-        /** No rows, but the watermarks of some upstream tasks. */
-        WATERMARKS(3),
+        
         /** Like {@link #ROWS}, of one task and with their positions (ADR 97). */
         ORDERED_ROWS(4),
         ORDERED_ROWS_WITHOUT_VALUES(5);
@@ -100,7 +99,7 @@ public final class RowBlock {
     @SuppressWarnings("ArrayRecordComponent")
     public record Row(long timestampMs, byte @Nullable [] key, byte @Nullable [] value, List<RecordHeader> headers) {}
 
-    /** Returns the rows of a value, for tools. Null if it is not a valid block, and empty if it has only watermarks. */
+    /** Returns the rows of a value, for tools. Null if it is not a valid block. */
     public static @Nullable List<Row> rowsOf(byte[] value, int at, int length) {
         try {
             RowBlock block = of(value, at, length);
@@ -127,36 +126,30 @@ public final class RowBlock {
         return writer;
     }
 
-    /** Returns an array that begins with the numbers of the row's position. It is valid until the next row. */
-    public long[] position() {
-        return position;
+    /** Returns an array that begins with the numbers of the row's stamp. It is valid until the next row. */
+    public long[] stamp() {
+        return stamp;
     }
 
-    /** Returns how many numbers the position of the row has. */
-    public int positionLength() {
-        return positionLength;
+    /** Returns how many numbers the stamp of the row has. */
+    public int stampLength() {
+        return stampLength;
     }
 
-    /** Returns true if there are bytes that have not been read. */
-    public boolean hasRemaining() {
-        return reader.position() < end;
-    }
 
-    /** Reads the next number of a block of watermarks. */
-    public long nextNumber() {
-        return reader.readLong();
-    }
+
+
 
     /** Moves to the next row. Returns false if there is none. */
     public boolean nextRow() {
-        if (kind == Kind.WATERMARKS || !hasRemaining()) {
+        if ( reader.position() == end) {
             return false;
         }
         if (++rows > MAX_ROWS) {
             throw new MalformedBatchException("Expected at most " + MAX_ROWS + " rows in a block, but found more");
         }
         if (kind.hasPositions()) {
-            readPosition();
+            readStamp();
         }
         timestampMs += reader.readLong();
         keyLength = reader.readNullableLength();
@@ -168,17 +161,17 @@ public final class RowBlock {
         return true;
     }
 
-    private void readPosition() {
+    private void readStamp() {
         int length = reader.readLength();
         if (length > end - reader.position()) {
             throw new MalformedBatchException(
-                    "Expected a position within its block, but it has " + length + " numbers");
+                    "Expected a stamp within its block, but it has " + length + " numbers");
         }
-        position = length > position.length ? Arrays.copyOf(position, length) : position;
+        stamp = length > stamp.length ? Arrays.copyOf(stamp, length) : stamp;
         for (int i = 0; i < length; i++) {
-            position[i] = (i < positionLength ? position[i] : 0) + reader.readLong();
+            stamp[i] = (i < stampLength ? stamp[i] : 0) + reader.readLong();
         }
-        positionLength = length;
+        stampLength = length;
     }
 
     private List<RecordHeader> readHeaders(int count) {

@@ -119,9 +119,7 @@ public final class AppThreads {
         changes.verify();
         context.chosenExchange().set(changes.exchange());
         boolean isInGroup = context.isInGroup(topology);
-        if (exchange() == Exchange.PACKED) {
-            topology = TaskPlan.watermarkRoutes(topology).withStores(topology);
-        }
+        
         StateDirectory opened = Objects.requireNonNull(directory);
         AppStores openStores = openStores(opened);
         if (!topology.globals().isEmpty()) {

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CountDownLatch;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.runtime.EndOffsetCheck;
@@ -34,13 +37,15 @@ public record CatchUp(Lifecycle app) {
         // Without a loop, a record passes each of these topics at most once. The limit ends the wait on a live input.
         Set<String> between = topicsBetween(resolved);
         long rounds = hasLoop(resolved) ? Long.MAX_VALUE : between.size();
+        // Watermarks pass a topic without records.
+        boolean hasWatermarks = !WatermarkedSubTopologies.of(resolved).isEmpty();
         EndOffsetCheck previous = null;
         for (long round = 0; round < rounds; round++) {
             EndOffsetCheck next = check(between);
-            if (previous != null && next.hasSameEnds(previous)) {
+            if (previous != null && next.hasSameEnds(previous) && (!hasWatermarks || round >= between.size())) {
                 break;
             }
-            if (!awaitCommitted(next, deadlineNs) || (round >= between.size() && System.nanoTime() - deadlineNs > 0)) {
+            if (!awaitCommitted(next, deadlineNs) || (hasWatermarks && !awaitTime(deadlineNs)) || (round >= between.size() && System.nanoTime() - deadlineNs > 0)) {
                 return false;
             }
             previous = next;
@@ -66,6 +71,18 @@ public record CatchUp(Lifecycle app) {
                     .noneMatch(written::contains));
         }
         return !left.isEmpty();
+    }
+
+    private boolean awaitTime(long deadlineNs) throws InterruptedException {
+        for (StreamThread thread : app.started().threads()) {
+            CountDownLatch followed = thread.followWriters();
+            while (!followed.await(CHECK_MS, TimeUnit.MILLISECONDS) && !thread.hasEnded()) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     private EndOffsetCheck check(Set<String> topics) {

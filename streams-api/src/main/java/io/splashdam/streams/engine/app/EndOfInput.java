@@ -67,7 +67,7 @@ public final class EndOfInput {
             for (int i = 0; i < part.nodes().size(); i++) {
                 if (part.nodes().get(i) instanceof ProcessorNode node
                         && !node.stores().isEmpty()
-                        && !node.operator().emitsWatermarks()) {
+                        ) {
                     steps.add(new Step(part.id(), node.name(), i + 1, awaited.contains(node.name())));
                 }
             }

@@ -180,14 +180,14 @@ final class TopicWatch implements AutoCloseable {
     }
 
     private OrderPlan order(ProcessorTopology topology) {
-        if (!config.keepsOrder(exchange)) {
+        if (!config.keepsOrder(exchange, topology)) {
             return OrderPlan.ARRIVAL;
         }
         List<OrderPlan.Application> all = new ArrayList<>();
         all.add(new OrderPlan.Application(config.applicationId(), topology));
         for (Lifecycle other : pipeline) {
             AppSettings settings = other.context().settings();
-            if (settings.keepsOrder(other.context().exchange())) {
+            if (settings.keepsOrder(other.context().exchange(), other.topology())) {
                 all.add(new OrderPlan.Application(
                         settings.applicationId(), FoundSources.soFar(other.topology(), settings, logClient::topics)));
             }

@@ -30,7 +30,7 @@ public final class ChangeCheck {
     private final LogClient logClient;
 
     private final StateNames names;
-    private final List<String> overtaken;
+
     private ExchangeCheck exchange;
     private DeclaredState declared;
     private StoredState stored;
@@ -46,8 +46,7 @@ public final class ChangeCheck {
         this.settings = settings;
         this.logClient = logClient;
         this.names = StateNames.of(settings);
-        this.overtaken = new Upstream(topology)
-                .delaysBeforeOwnTopics().stream().map(topology::nodeLabel).toList();
+        
         compare(topology);
         if (!plan.conflicts().isEmpty()) {
             // Another instance may have created its topics after they were listed.
@@ -134,15 +133,10 @@ public final class ChangeCheck {
         warnOfTwins();
         if (exchange() == Exchange.LOCAL && settings.exchange(logClient) != Exchange.LOCAL) {
             log.warn(
-                    "Application {} runs on one instance only, with exchange=local, because it has done so before or needs the order of time behind"
-                            + " a repartitioning: for a join with a table, or for windows without watermarks. To share its tasks, set exchange=packed",
+                    "Application {} runs on one instance only, with exchange=local, because it has done so before, or because a join or window"
+                            + " is behind a repartitioning that would lose the order of time. To share its tasks, set exchange=packed",
                     applicationId);
         }
-        overtaken.forEach(node -> log.warn(
-                "Application {}: the records that {} holds can be late in the windows behind your own topic, by hours in a backlog."
-                        + " Use watermarks, and repartition() instead of that topic",
-                applicationId,
-                node));
         // Programs for Kafka Streams have never had this order.
         String effect = Profile.isKafkaStreams() ? "" : exchange.effectOnJoins();
         if (!effect.isEmpty()) {

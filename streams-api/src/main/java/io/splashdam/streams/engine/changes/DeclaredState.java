@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.time.OrderPlan;
+import java.util.function.Predicate;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.engine.runtime.Exchange;
@@ -28,7 +30,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 
 /**
- * Lists the state that a topology has. Global stores, watermarks and the indexes of expiring entries are left out,
+ * Lists the state that a topology has. Global stores and the indexes of expiring entries are left out,
  * because they are derived from topics or from other stores.
  *
  * @param stores in the order in which the topology has added them
@@ -45,7 +47,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
      * @param call the call that has added it, such as {@code count (Pages.java:30)}
      * @param inputs the topics in the log whose records reach the store, also through repartition topics
      * @param committedWith those topics whose offsets are committed together with its changes
-     * @param unordered if it has windows: the repartition topics before it that carry no watermarks
+     * @param unordered if it has windows: the repartition topics before it that have no order, or have one only in memory
      */
     record Store(
             String name,
@@ -66,11 +68,12 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
     /** @param topology with the topics of its patterns, and with {@code state.names} applied */
     static DeclaredState of(ProcessorTopology topology, AppSettings settings, Exchange exchange) {
         List<Store> stores = new ArrayList<>();
+        Predicate<String> isUnordered = unordered(topology, settings, exchange);
         for (String name : topology.storeNames()) {
             for (SubTopology part : topology.subTopologies()) {
                 part.stores().stream()
-                        .filter(spec -> spec.name().equals(name) && !isExpiryIndex(spec) && !isOfWatermarks(part, name))
-                        .forEach(spec -> stores.add(store(topology, part, spec, stores.size(), settings, exchange)));
+                        .filter(spec -> spec.name().equals(name) && !isExpiryIndex(spec) )
+                        .forEach(spec -> stores.add(store(topology, part, spec, stores.size(), settings, exchange, isUnordered)));
             }
         }
         StateNames names = StateNames.of(settings);
@@ -81,8 +84,17 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         .toList());
     }
 
-    /** Returns the labels of the joins of a stream with a table, also by processors, if either comes through a repartitioning. */
-    static List<String> repartitionedTableJoins(ProcessorTopology topology) {
+    /** Returns a test for the repartition topics before ordered operators whose records have no positions. */
+    static Predicate<String> unordered(ProcessorTopology topology, AppSettings settings, Exchange exchange) {
+        if (exchange != Exchange.PACKED || !settings.keepsOrder(exchange, topology)) {
+            return topology::isRepartition;
+        }
+        OrderPlan plan = OrderPlan.alone(settings.applicationId(), false, topology);
+        return topic -> topology.isRepartition(topic) && !plan.hasPositions(topic);
+    }
+
+    /** Returns the labels of the joins of a stream with a table, also by processors, if either comes through such a topic. */
+    static List<String> unorderedTableJoins(ProcessorTopology topology, Predicate<String> isUnordered) {
         List<String> joins = new ArrayList<>();
         for (SubTopology part : topology.subTopologies()) {
             for (TopologyNode node : part.nodes()) {
@@ -92,7 +104,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                             .toList();
                     List<SourceNode> sources = sourcesBefore(topology, sides);
                     boolean isJoin = join.operator().joinsWithTable() || hasSeveralInputs(topology, part, sources);
-                    if (isJoin && topics(sources).anyMatch(topology::isRepartition)) {
+                    if (isJoin && topics(sources).anyMatch(isUnordered)) {
                         joins.add(topology.nodeLabel(join.name()));
                     }
                 }
@@ -114,9 +126,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         return store.type() instanceof StoreType.Companion of && store.name().equals(of.store() + EXPIRY);
     }
 
-    private static boolean isOfWatermarks(SubTopology part, String store) {
-        return users(part, store).anyMatch(node -> node.operator().emitsWatermarks());
-    }
+
 
     private static Stream<ProcessorNode> users(SubTopology part, String store) {
         return part.nodes().stream()
@@ -129,8 +139,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             SubTopology part,
             StoreSpec spec,
             int position,
-            AppSettings settings,
-            Exchange exchange) {
+            AppSettings settings, Exchange exchange, Predicate<String> isUnordered) {
         CallSite call = topology.storeCallSite(spec.name()).orElse(null);
         // A join only reads the stores that other calls have added.
         List<ProcessorNode> writers = users(part, spec.name())
@@ -151,9 +160,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         List<String> unordered = topology.storeSerdes(spec.name()).windows().isEmpty()
                 ? List.of()
                 : topics(sources)
-                        .filter(topology::isRepartition)
-                        .filter(topic ->
-                                !TaskPlan.watermarkRoutes(topology).topics().contains(topic))
+                        .filter(isUnordered)
                         .toList();
         if (!unordered.isEmpty()) {
             fields.put(StoreDefinition.EXCHANGE, exchange.toString());

@@ -1,7 +1,8 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
+import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.exchange.WatermarkRoutes;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -30,6 +31,7 @@ final class ExchangeCheck {
 
     private final ProcessorTopology topology;
     private final String applicationId;
+    private final AppSettings settings;
     private final LogClient logClient;
     private final StoreDefinition recorded;
     private final List<String> existing;
@@ -50,6 +52,7 @@ final class ExchangeCheck {
             StoreDefinition recorded) {
         this.topology = topology;
         this.applicationId = settings.applicationId();
+        this.settings = settings;
         this.logClient = logClient;
         this.recorded = recorded;
         this.existing = repartitions()
@@ -73,7 +76,7 @@ final class ExchangeCheck {
         boolean needsOrder = byDefault.hasTopics()
                 && logClient.host() != null
                 && (stores(settings).anyMatch(store -> !store.unordered().isEmpty())
-                        || !DeclaredState.repartitionedTableJoins(topology).isEmpty());
+                        || !unorderedJoins(Exchange.PACKED).isEmpty());
         return needsOrder ? Exchange.LOCAL : byDefault;
     }
 
@@ -81,27 +84,30 @@ final class ExchangeCheck {
         return DeclaredState.of(topology, settings, Exchange.PACKED).stores().stream();
     }
 
+    private List<String> unorderedJoins(Exchange assumed) {
+        return DeclaredState.unorderedTableJoins(topology, DeclaredState.unordered(topology, settings, assumed));
+    }
+
     private void expectSupported(AppSettings settings) {
         if (topology.repartitions().isEmpty()) {
             return;
         }
-        WatermarkRoutes routes = TaskPlan.watermarkRoutes(topology);
-        if (exchange == Exchange.TOPIC && !routes.topics().isEmpty()) {
-            throw new StartFailure("With exchange=topic, watermarks do not pass the repartition topics "
-                    + routes.topics() + "; set exchange=packed");
+        Set<Integer> watermarked = WatermarkedSubTopologies.of(topology);
+        if (exchange == Exchange.TOPIC && !watermarked.isEmpty()) {
+            throw new StartFailure("With exchange=topic, watermarks do not pass the repartition topics " + repartitions().toList() + "; set exchange=packed");
         }
         if (exchange == Exchange.PACKED && logClient.hasOwnPartitioner()) {
             throw new StartFailure(
                     "With exchange=packed, the producer's partitioner does not see repartitioned records; set"
                             + " exchange=topic, or replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner");
         }
-        if (routes.returningTopics().isEmpty()) {
+        if (watermarked.isEmpty()) {
             return;
         }
         for (DeclaredState.Store store : stores(settings).toList()) {
             for (String topic : store.unordered()) {
-                boolean isHeld = routes.overtakesHeldRecords(topology, topic);
-                if (routes.returningTopics().contains(topic) && (isHeld || exchange.hasTopics())) {
+                boolean isHeld = overtakesHeldRecords(topic);
+                if (isWrittenBy(watermarked, topic) && (isHeld || exchange.hasTopics())) {
                     throw new StartFailure("Store " + store.label() + " gets records through " + topic
                             + ", which leads back to the tasks that it comes from, so that their watermark would overtake these records; "
                             + (isHeld
@@ -111,6 +117,17 @@ final class ExchangeCheck {
                 }
             }
         }
+    }
+
+    private boolean isWrittenBy(Set<Integer> parts, String topic) {
+        return topology.subTopologies().stream()
+                .filter(part -> parts.contains(part.id()))
+                .anyMatch(part -> part.sinks().stream().anyMatch(sink -> sink.topic().equals(topic)));
+    }
+
+    /** The reader of a topic that leads back learns too late what is held before that topic. */
+    private boolean overtakesHeldRecords(String topic) {
+        return !new Upstream(topology).holdersBefore(List.of(topic)).isEmpty();
     }
 
     private String findProblem() {
@@ -139,7 +156,7 @@ final class ExchangeCheck {
 
     /** Returns how joins can differ from those of a local exchange, or an empty text. */
     String effectOnJoins() {
-        List<String> joins = exchange.hasTopics() ? DeclaredState.repartitionedTableJoins(topology) : List.of();
+        List<String> joins = exchange.hasTopics() ? unorderedJoins(exchange) : List.of();
         return joins.isEmpty()
                 ? ""
                 : "does not keep the order of time, so behind a backlog " + String.join(" and ", joins)

@@ -54,8 +54,8 @@ public record StatePlan(
         List<StateChange> left = conflicts(renamed, accepted);
         if (comparison.losesOrder()) {
             remedies.add(
-                    "A repartition topic has no order by time, so windows behind it can drop much of a backlog as late."
-                            + " Use Consumed.withWatermarks. Or, to keep the order with one active instance, set exchange=local");
+                    "With exchange=topic, with processing.order=arrival, or if it leads back to its own tasks, a repartition topic has no"
+                            + " order by time, so windows behind it can drop much of a backlog as late. To keep the order with one active instance, set exchange=local");
         }
         if (left.stream()
                 .anyMatch(change ->

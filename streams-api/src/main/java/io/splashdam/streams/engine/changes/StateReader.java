@@ -81,7 +81,7 @@ final class StateReader {
                 .anyMatch(end -> end.getValue() > offsets().getOrDefault(end.getKey(), 0L) && hasUnread(end.getKey()));
     }
 
-    /** Markers, watermarks and aborted records may follow the committed offset, so the records have to be read. */
+    /** Markers and aborted records may follow the committed offset, so the records have to be read. */
     private boolean hasUnread(TopicPartition partition) {
         RowFinder rows = new RowFinder();
         try (ChangelogReader reader = logClient.changelog(partition.topic(), partition.partition())) {

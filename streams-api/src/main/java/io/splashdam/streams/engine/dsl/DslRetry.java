@@ -91,7 +91,7 @@ final class DslRetry<K, V> implements RetriedKStream<K, V> {
                 parent,
                 held,
                 store -> Retrying.of(store, held.keySerde(), held.valueSerde(), plan)
-                        .withOrderUse(OrderUse.NONE));
+                        );
         if (letters != null) {
             graph.add(new SinkNode(
                     name + Retrying.NODE_SUFFIX,

@@ -440,7 +440,7 @@ public final class DslStream<K, V> implements KStream<K, V> {
                 name,
                 node,
                 how,
-                store -> Delay.of(store, how.keySerde(), how.valueSerde(), due).withOrderUse(OrderUse.NONE));
+                store -> Delay.of(store, how.keySerde(), how.valueSerde(), due));
         return new DslStream<>(graph, name, how.keySerde(), how.valueSerde(), hasNewKeys);
     }
 

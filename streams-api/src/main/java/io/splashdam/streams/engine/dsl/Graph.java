@@ -7,7 +7,6 @@ import io.splashdam.streams.engine.operator.DropNullKeys;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.PassThrough;
 import io.splashdam.streams.engine.operator.RowPartitioner;
-import io.splashdam.streams.engine.operator.WatermarkSource;
 import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableSource;
 import io.splashdam.streams.engine.processor.ProcessorWrapping;
@@ -57,7 +56,7 @@ public final class Graph {
     private final TopologyBuilder builder = new TopologyBuilder();
     private final ProcessorWrapping wrapping;
     private final Map<Object, SourceNode> streamSources = new HashMap<>(); // by their topics, or what makes a pattern
-    private final Map<String, String> behindSource = new HashMap<>(); // of sources with watermarks
+ // of sources with watermarks
 
     private final Map<String, AddedStore> added = new HashMap<>();
 
@@ -153,7 +152,7 @@ public final class Graph {
         if (present == null) {
             builder.add(source);
             streamSources.put(sameSource, source);
-            return withWatermarks(source);
+            return name;
         }
         if (!Objects.equals(present.watermarks(), source.watermarks())) {
             throw new TopologyException("the topics " + source.topicsOrPattern()
@@ -165,24 +164,10 @@ public final class Graph {
                     + " are read twice, with the offset reset policies " + Objects.toString(present.reset(), "default")
                     + " and " + Objects.toString(source.reset(), "default") + "; name the same for both");
         }
-        return behindSource.getOrDefault(present.name(), present.name());
+        return present.name();
     }
 
-    /** The node behind which time goes by the source's watermarks; the source itself when it has none. */
-    private String withWatermarks(SourceNode source) {
-        if (source.watermarks() == null) {
-            return source.name();
-        }
-        // No number is used up, so that adding watermarks renames no other store.
-        String name = source.name() + "-watermarks";
-        String input = String.join(",", new TreeSet<>(source.topicsOrPattern()));
-        String store = "watermarks-" + Integer.toHexString(input.hashCode());
-        builder.addStore(
-                new StoreSpec(store, ValueLayout.PLAIN, true), new StoreSerdes(Serdes.String(), Serdes.Long()));
-        builder.add(new ProcessorNode(name, List.of(source.name()), WatermarkSource.of(store), List.of(store)));
-        behindSource.put(source.name(), name);
-        return name;
-    }
+
 
     void addProcessor(String name, String parent, OperatorSpec operator) {
         add(new ProcessorNode(name, List.of(parent), operator, List.of()));
@@ -208,7 +193,7 @@ public final class Graph {
                 StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde())
                         .withRelease(StoreSerdes.Release.BY_WALL_CLOCK));
         builder.add(new ProcessorNode(
-                name, List.of(parent), OperatorFactory.holding(operator.apply(store)), List.of(store)));
+                name, List.of(parent), operator.apply(store).withOrderUse(OperatorSpec.OrderUse.DELAYS), List.of(store)));
     }
 
     /** Adds a store, once even where several processors bring the same one. */

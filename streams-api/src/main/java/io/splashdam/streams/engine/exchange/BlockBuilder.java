@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.exchange;
 
+import io.splashdam.streams.engine.time.Stamp;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
@@ -19,38 +20,36 @@ final class BlockBuilder {
     private final ByteSink bytes = new ByteSink(0);
     private final int prefixBytes;
 
-    /** The position of the next row, which its task changes. Null if rows have none. */
-    private final @Nullable Position position;
+    /** The stamp of the next row, which its task changes. Null if rows have none. */
+    private final @Nullable Stamp stamp;
 
-    private final Position lastPosition = new Position();
+    private final Position lastStamp = new Position();
     private long lastTimestampMs;
     private int rows;
 
-    BlockBuilder(RowBlock.Kind kind) {
-        this(kind, 0, null);
-    }
+    
 
     BlockBuilder(boolean hasValues) {
-        this(hasValues ? RowBlock.Kind.ROWS : RowBlock.Kind.ROWS_WITHOUT_VALUES);
+        this(hasValues ? RowBlock.Kind.ROWS : RowBlock.Kind.ROWS_WITHOUT_VALUES, 0, null);
     }
 
-    BlockBuilder(boolean hasValues, long writer, Position position) {
-        this(hasValues ? RowBlock.Kind.ORDERED_ROWS : RowBlock.Kind.ORDERED_ROWS_WITHOUT_VALUES, writer, position);
+    BlockBuilder(boolean hasValues, long writer, Stamp stamp) {
+        this(hasValues ? RowBlock.Kind.ORDERED_ROWS : RowBlock.Kind.ORDERED_ROWS_WITHOUT_VALUES, writer, stamp);
     }
 
-    private BlockBuilder(RowBlock.Kind kind, long writer, @Nullable Position position) {
+    private BlockBuilder(RowBlock.Kind kind, long writer, @Nullable Stamp stamp) {
         byte[] prefix = kind.prefix();
         bytes.write(prefix, 0, prefix.length);
-        if (position != null) {
+        if (stamp != null) {
             bytes.writeVarlong(writer);
         }
         this.prefixBytes = bytes.size();
-        this.position = position;
+        this.stamp = stamp;
     }
 
     /** Returns a size that a row does not exceed in a block. */
     long maxBytesOf(Row serialized) {
-        long size = MAX_NUMBER_BYTES * (position == null ? 1L : 2L + position.length())
+        long size = MAX_NUMBER_BYTES * (stamp == null ? 1L : 2L + stamp.length())
                 + 3L * MAX_LENGTH_BYTES
                 + serialized.key().length()
                 + serialized.value().length();
@@ -63,12 +62,15 @@ final class BlockBuilder {
     }
 
     BlockBuilder add(Row serialized) {
-        if (position != null) {
-            bytes.writeVarlong(position.length());
-            for (int i = 0; i < position.length(); i++) {
-                bytes.writeVarlong(position.number(i) - lastPosition.number(i));
+        if (stamp != null) {
+            bytes.writeVarlong(stamp.length());
+            for (int i = 0; i < stamp.length(); i++) {
+                bytes.writeVarlong(stamp.number(i) - lastStamp.number(i));
             }
-            lastPosition.set(position);
+            lastStamp.clear();
+            for (int i = 0; i < stamp.length(); i++) {
+                lastStamp.append(stamp.number(i));
+            }
         }
         bytes.writeVarlong(serialized.timestampMs() - lastTimestampMs);
         lastTimestampMs = serialized.timestampMs();
@@ -105,7 +107,7 @@ final class BlockBuilder {
 
     void clear() {
         bytes.truncate(prefixBytes);
-        lastPosition.clear();
+        lastStamp.clear();
         lastTimestampMs = 0;
         rows = 0;
     }

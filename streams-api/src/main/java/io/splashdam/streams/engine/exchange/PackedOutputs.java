@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.exchange;
 
 import io.splashdam.streams.engine.task.Outputs;
-import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.Stamp;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -25,7 +25,7 @@ public final class PackedOutputs implements Outputs {
         return hasValues.containsKey(topic) ? packed(topic) : outputs.topic(topic);
     }
 
-    PackedTopic packed(String topic) {
+    private PackedTopic packed(String topic) {
         return topics.computeIfAbsent(
                 topic,
                 any -> new PackedTopic(
@@ -33,10 +33,10 @@ public final class PackedOutputs implements Outputs {
     }
 
     @Override
-    public Outputs.TopicOutput topic(String topic, long writer, Position position) {
+    public Outputs.TopicOutput topic(String topic, long writer, Stamp stamp) {
         boolean withValues = hasValues.getOrDefault(topic, true);
         PackedTopic packed =
-                new PackedTopic(outputs.topic(topic), () -> new BlockBuilder(withValues, writer, position));
+                new PackedTopic(outputs.topic(topic), () -> new BlockBuilder(withValues, writer, stamp));
         ofWriters.put(new Writer(topic, writer), packed);
         return packed;
     }

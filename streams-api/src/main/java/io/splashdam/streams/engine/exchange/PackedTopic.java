@@ -104,13 +104,7 @@ final class PackedTopic implements Outputs.TopicOutput {
         Arrays.fill(blocks, null);
     }
 
-    /** Sends a block to each partition, behind the collected rows. */
-    void broadcast(byte[] block) {
-        for (int partition = 0; partition < blocks.length; partition++) {
-            send(partition);
-            topic.append(partition, record(block, block.length));
-        }
-    }
+
 
     private void send(int partition) {
         BlockBuilder block = blocks[partition];

@@ -17,7 +17,7 @@ public interface Operator {
     /**
      * Advances event time to the watermark: no records before it are expected any more. The value grows with each call.
      * Called only in tasks {@linkplain TaskProgress#usesWatermarks that use watermarks}, and for upstream operators
-     * first. An operator that holds records calls {@link TaskProgress#declareHeld}.
+     * first. An operator that holds records calls {@link io.splashdam.streams.engine.time.EventClock#declareHeld}.
      *
      * @return true if records were forwarded
      */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.serde.Codec;
@@ -68,6 +69,11 @@ public interface OperatorContext {
 
     /** Returns the task's stream time and the position of the current record. */
     TaskProgress progress();
+
+    /** Returns the event time of the node. */
+    default EventClock clock() {
+        return progress().clock().of(name());
+    }
 
     /** Returns the counters of the records that this operator drops. */
     Drops drops();

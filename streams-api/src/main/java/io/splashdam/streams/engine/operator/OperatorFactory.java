@@ -18,25 +18,7 @@ public interface OperatorFactory extends OperatorSpec {
         }
     }
 
-    /** Returns a factory for operators whose store only holds records until they are due. */
-    static OperatorFactory holding(OperatorFactory plain) {
-        return new OperatorFactory() {
-            @Override
-            public Operator create(OperatorContext context) {
-                return plain.create(context);
-            }
 
-            @Override
-            public boolean runsUserCode() {
-                return plain.runsUserCode();
-            }
-
-            @Override
-            public boolean keepsStateByKey() {
-                return false;
-            }
-        };
-    }
 
     /** Returns a factory for operators that never run the user's code. */
     static OperatorFactory withoutUserCode(OperatorFactory plain) {

@@ -105,7 +105,7 @@ public final class Punctuations {
 
     /** Does the same for one operator, which has a time of its own. */
     public boolean runByStreamTime(String operator, long streamTimeMs) {
-        return run(byStreamTime, operator, streamTimeMs);
+        return streamTimeMs != TaskProgress.NONE && run(byStreamTime, operator, streamTimeMs);
     }
 
     /** Skips the punctuations that an earlier run has called up to a stream time. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.time.CombinedWatermark;
 import io.splashdam.streams.engine.time.HeldTimes;
 import java.util.HashMap;
@@ -19,11 +20,11 @@ public final class TaskProgress {
     /** The stream time before the first record. */
     public static final long NONE = -1;
 
-    private final @Nullable CombinedWatermark watermarks;
+    private final TaskClock clock;
     private final UnaryOperator<String> storedNames;
     private final Map<String, Long> emittedMs = new TreeMap<>();
     private final OperatorTimes operatorTimes = new OperatorTimes();
-    private final Map<String, LongSupplier> oldestHeldMs = new HashMap<>();
+
     private final Map<String, Long> nodeTimesMs = new HashMap<>();
     private boolean hasCommitMetadata;
     private long streamTimeMs = NONE;
@@ -35,12 +36,11 @@ public final class TaskProgress {
     /**
      * Creates the state of a task that has not processed any records.
      *
-     * @param watermarks the inputs of the task's watermark; null if time advances with the timestamps of the records
-     * @param storedNames returns the name under which a store keeps its data
+     *  @param storedNames returns the name under which a store keeps its data
      */
-    public TaskProgress(@Nullable CombinedWatermark watermarks, UnaryOperator<String> storedNames) {
+    public TaskProgress(TaskClock clock, UnaryOperator<String> storedNames) {
         this.storedNames = storedNames;
-        this.watermarks = watermarks;
+        this.clock = clock;
     }
 
     /**
@@ -48,15 +48,11 @@ public final class TaskProgress {
      * the timestamps of the records.
      */
     public boolean usesWatermarks() {
-        return watermarks != null;
+        return clock.usesWatermarks();
     }
 
-    /** Returns the inputs from which the task's watermark is computed. */
-    public CombinedWatermark watermarks() {
-        if (watermarks == null) {
-            throw new IllegalStateException("Expected a task that uses watermarks, but it uses stream time");
-        }
-        return watermarks;
+    public TaskClock clock() {
+        return clock;
     }
 
     /**
@@ -64,12 +60,12 @@ public final class TaskProgress {
      * {@link #NONE} before the first record.
      */
     public long streamTimeMs() {
-        return streamTimeMs;
+ return usesWatermarks() ? clock.earliestMs() : streamTimeMs;
     }
 
-    /** Returns the stream time that a node sees. Nodes behind asynchronous calls or with watermarks have their own. */
+    /** Returns the stream time that a node sees. Nodes behind asynchronous calls or held records, or with watermarks have their own. */
     public long streamTimeMs(String node) {
-        return nodeTimesMs.getOrDefault(node, watermarks == null ? streamTimeMs : NONE);
+        return nodeTimesMs.getOrDefault(node, usesWatermarks() ? NONE : streamTimeMs);
     }
 
     /**
@@ -77,43 +73,23 @@ public final class TaskProgress {
      * watermarks.
      */
     public void advanceStreamTime(long timestampMs) {
-        if (watermarks == null) {
+        if (!usesWatermarks()) {
             streamTimeMs = Math.max(streamTimeMs, timestampMs);
         }
     }
 
-    /**
-     * Declares that a node may forward records later with their old timestamps, so that watermarks wait for them.
-     *
-     * @param oldestMs returns a time that is not after any of them, including those of an earlier run, or {@link
-     *     HeldTimes#NOTHING}. It is called often, between records
-     */
-    public void declareHeld(String node, LongSupplier oldestMs) {
-        oldestHeldMs.put(node, oldestMs);
-    }
 
-    /** See {@link #declareHeld}. */
-    public long oldestHeldMs(String node) {
-        return oldestHeldMs.getOrDefault(node, () -> HeldTimes.NOTHING).getAsLong();
-    }
+
+
 
     /** Gives a node a time of its own. */
     public void setStreamTime(String node, long timeMs) {
         nodeTimesMs.put(node, timeMs);
     }
 
-    /** Advances stream time to the earliest watermark of the task's nodes. */
-    public void onWatermark(long watermarkMs) {
-        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
-    }
 
-    /**
-     * Returns the stream time of an operator after it has received a record. The time does not change if the task uses
-     * watermarks.
-     */
-    public long streamTimeAfter(long timeMs, long timestampMs) {
-        return watermarks == null ? Math.max(timeMs, timestampMs) : timeMs;
-    }
+
+
 
     /** Continues from the times in the metadata of a committed offset. The task's commits will have metadata too. */
     public void resume(long partitionTimeMs, Map<String, Long> committedEmittedMs) {
@@ -136,7 +112,7 @@ public final class TaskProgress {
      * @param resume advances the time; called after the stores have been restored, and before the first record
      */
     public void keepTime(String store, LongSupplier read, LongConsumer resume) {
-        if (watermarks == null) {
+        if (!usesWatermarks()) {
             operatorTimes.keep(storedName(store), read, resume);
         }
     }

@@ -35,6 +35,9 @@ final class ConnectedTasks {
     private Predicate<Lane> isIncluded = lane -> true;
     private boolean isWaiting;
 
+    /** Null if the time of the tasks advances only with the timestamps of their records. */
+    private @Nullable GroupClock clock;
+
     /**
      * @param tasks upstream tasks first
      * @param isLocal returns true if a topic is replaced by in-memory partitions
@@ -78,6 +81,30 @@ final class ConnectedTasks {
         return queues;
     }
 
+    void setClock(GroupClock ofTasks) {
+        clock = ofTasks;
+    }
+
+    @Nullable
+    GroupClock clock() {
+        return clock;
+    }
+
+    /** Returns true if the time of the tasks depends on what other tasks commit, also while no record waits. */
+    boolean followsWriters() {
+        return clock != null && queues.stream().anyMatch(InputQueue::isSplit);
+    }
+
+    /** Processes the next record of a lane that {@link #next} has returned. */
+    void process(Lane lane) {
+        lane.queue().task().begin(lane.position());
+        if (clock != null) {
+            lane.queue().advanceWatermark(lane.nextTimestampMs());
+            clock.beforeRecord(lane.position().timeMs());
+        }
+        lane.processNext();
+    }
+
     /** Returns the tasks, upstream tasks first. */
     Collection<Task> tasks() {
         return tasks;
@@ -112,7 +139,7 @@ final class ConnectedTasks {
 
     /** Returns true if workers may run the stateless tasks. */
     boolean allowsWorkers() {
-        return isExchanging && !hasSeveralInputs && queues.stream().noneMatch(InputQueue::isSplit);
+        return isExchanging && !hasSeveralInputs && clock == null && queues.stream().noneMatch(InputQueue::isSplit);
     }
 
     /**

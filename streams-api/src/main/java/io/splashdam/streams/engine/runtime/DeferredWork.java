@@ -32,10 +32,7 @@ final class DeferredWork {
         return true;
     }
 
-    /** Returns true if at least one task has operators that can hold records. */
-    boolean isUsed() {
-        return !tasks.isEmpty();
-    }
+
 
     /** Forwards the records whose calls have completed. */
     void forwardReady(Runnable drainLocalPartitions) {

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
+import java.util.function.BooleanSupplier;
+import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
@@ -77,6 +80,9 @@ public final class Engine implements AutoCloseable {
         this.logClient = logClient;
         this.transaction = transaction;
         this.stores = stores;
+        if (taskPlan.order().equals(OrderPlan.ARRIVAL) && !WatermarkedSubTopologies.of(topology).isEmpty()) {
+            taskPlan = taskPlan.withOrder(OrderPlan.alone(config.applicationId(), config.exchange() == Exchange.LOCAL, topology), logClient::partitionCount);
+        }
         this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
@@ -404,6 +410,14 @@ public final class Engine implements AutoCloseable {
         return wiring.flow().roundDueInMs();
     }
 
+    /**
+     * Returns a test that becomes true when the tasks have learned the times that their writers have committed by now.
+     * The next {@link #punctuate} applies them.
+     */
+    BooleanSupplier checkTime() {
+        return wiring.flow().checkTime();
+    }
+
     /** Returns true if there is something to commit. */
     public boolean hasUncommitted() {
         return taskRunner.hasUncommitted() || commitOffsets.hasChosen();
@@ -447,10 +461,10 @@ public final class Engine implements AutoCloseable {
         finishCommit();
         Map<TopicPartition, Long> nextOffsets = wiring.flow().nextOffsets();
         try {
-            taskRunner.drainWithWatermarks();
+            taskRunner.drainWithClocks();
             wiring.turn().flush(commitCycle::flush);
             taskRunner.sendBlocks();
-            wiring.topicWatermarks().store();
+            wiring.flow().commitTimes();
             commitOffsets.addTo(nextOffsets);
             boolean hasRead = inputOffsets.differFromCommitted(nextOffsets);
             wiring.downstreamTimes().addOffsets(nextOffsets);

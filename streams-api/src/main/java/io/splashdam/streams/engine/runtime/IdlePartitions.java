@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.time.PartitionWatermark;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.time.CombinedWatermark;
@@ -38,6 +39,7 @@ final class IdlePartitions {
     private final LogClient logClient;
     private final long intervalMs;
     private final CombinedWatermark combined = new CombinedWatermark();
+    private final Map<TopicPartition, PartitionWatermark> partitions = new HashMap<>();
     private Map<TopicPartition, Long> lastOffsets = Map.of();
     private long checkedMs;
     private @Nullable Future<?> request;
@@ -72,7 +74,7 @@ final class IdlePartitions {
         if (progress != null) {
             combine(progress, queues, nowMs);
             quiet.forEach(
-                    queue -> queue.task().watermarks().follow(queue.partition().topic(), combined.watermarkMs()));
+                    queue -> watermarkOf(queue).follow(combined.watermarkMs()));
         }
     }
 
@@ -80,7 +82,7 @@ final class IdlePartitions {
         String topic = queue.partition().topic();
         return byTopic.containsKey(topic)
                 && queue.isEmpty()
-                && queue.task().watermarks().lastReadMs(topic) <= nowMs - intervalMs;
+                && watermarkOf(queue).lastReadMs() <= nowMs - intervalMs;
     }
 
     /** Returns null if the log does not respond in time. */
@@ -115,26 +117,27 @@ final class IdlePartitions {
                                 partition -> partition, partition -> ends.isReached(partition, offsets))));
     }
 
+    private static PartitionWatermark watermarkOf(InputQueue queue) {
+        return Objects.requireNonNull(queue.watermark());
+    }
+
     private void combine(Progress progress, Map<TopicPartition, InputQueue> queues, long nowMs) {
         progress.isRead().forEach((partition, isRead) -> {
-            String name = partition.toString();
-            if (!combined.has(name)) {
-                combined.addSource(name, Objects.requireNonNull(byTopic.get(partition.topic())), nowMs);
-            }
-
+            PartitionWatermark watermark = partitions.computeIfAbsent(partition, any -> {
+                var added = new PartitionWatermark(Objects.requireNonNull(byTopic.get(partition.topic())), nowMs);
+                combined.add(added);
+                return added;
+            });
             InputQueue own = queues.get(partition);
             if (own != null) {
-                CombinedWatermark ofTask = own.task().watermarks();
-                combined.onRecordsRead(
-                        name,
-                        ofTask.latestMs(partition.topic()),
-                        isRead ? ofTask.lastReadMs(partition.topic()) : nowMs);
+                watermark.onRead(watermarkOf(own).latestMs(), isRead ? watermarkOf(own).lastReadMs() : nowMs);
             } else if (!isRead || !Objects.equals(progress.offsets().get(partition), lastOffsets.get(partition))) {
                 CommitMetadata times = CommitMetadata.decode(progress.metadata().getOrDefault(partition, ""));
-                combined.onRecordsRead(name, times.partitionTimeMs(), nowMs);
+                watermark.onRead(times.partitionTimeMs(), nowMs);
             }
+            watermark.onWallClock(nowMs, () -> true);
         });
         lastOffsets = progress.offsets();
-        combined.combine(nowMs, partition -> true);
+        combined.update();
     }
 }

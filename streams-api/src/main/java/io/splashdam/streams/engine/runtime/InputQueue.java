@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.engine.time.WriterTime;
+import io.splashdam.streams.engine.time.PartitionWatermark;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.streams.engine.metrics.InputLags;
@@ -8,7 +11,7 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
-import io.splashdam.streams.engine.time.Frontier.Promise;
+import io.splashdam.streams.engine.time.Promise;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PositionHeader;
 import java.util.Collection;
@@ -36,8 +39,11 @@ final class InputQueue {
     private final Reading reading;
     private final Lanes lanes;
 
-    /** Null unless the partition has blocks. */
-    private final @Nullable Consumer<RowBlock> watermarks;
+    /** Null unless the partition is one of a source with watermarks. */
+    private final @Nullable PartitionWatermark watermark;
+
+    /** The times that the offset is committed with; see {@link GroupClock}. */
+    private Map<Long, WriterTime> times = Map.of();
 
     /** False if all records go to one lane. */
     private boolean isSplit;
@@ -56,6 +62,7 @@ final class InputQueue {
     private long knownOffset;
 
     private long knownRound;
+    private long roundEndOffset;
     private long emptySinceMs = NOT_EMPTY;
 
     // See EndMarks.
@@ -65,26 +72,26 @@ final class InputQueue {
     private long partitionTimeMs = TaskProgress.NONE;
     private InputProgress progress = new InputProgress();
 
-    /** @param watermarks receives the watermarks of a packed repartition topic; null for other topics */
-    InputQueue(Task task, InputOrder order, Reading reading, @Nullable Consumer<RowBlock> watermarks) {
+    /** @param watermarks null if the source has none */
+    InputQueue(Task task, InputOrder order, Reading reading, @Nullable Watermarks watermarks) {
         this.task = task;
         this.order = order;
         this.reading = reading;
-        this.watermarks = watermarks;
-        this.lanes = new Lanes(this::newLane, watermarks);
+        this.watermark = watermarks == null ? null : new PartitionWatermark(watermarks, reading.nowMs());
+        this.lanes = new Lanes(this::newLane, order.kind() == InputOrder.Kind.PACKED);
         this.isSplit = !order.writers().isEmpty();
-        order.writers().forEach(writer -> lanes.of(writer).promises());
+        order.writers().forEach(writer -> lanes.of(writer).awaitPromises());
         if (!isSplit) {
             Lane only = lanes.of(PositionHeader.NO_WRITER);
             if (order.isOrdered() && !reading.knowsCurrentEnds()) {
-                only.promises();
+                only.awaitPromises();
             }
         }
     }
 
     private Lane newLane(long writer) {
         TaskInput input = lanes.all().isEmpty() ? task.source(order.topic()) : task.addSource(order.topic());
-        PackedInput packed = watermarks == null ? null : new PackedInput(input, watermarks);
+        PackedInput packed = order.kind() == InputOrder.Kind.PACKED ? new PackedInput(input) : null;
         Lane lane = new Lane(this, writer, input, order.rule(writer, reading::isFuture), packed);
         lane.startAt(new MergeState.Progress(
                 Math.max(firstRow, Origin.offsetOfRow(lanes.seenOffset(), 0)), TaskProgress.NONE));
@@ -112,11 +119,28 @@ final class InputQueue {
         return isSplit;
     }
 
+    @Nullable
+    PartitionWatermark watermark() {
+        return watermark;
+    }
+
+    Map<Long, WriterTime> times() {
+        return times;
+    }
+
+    void setTimes(Map<Long, WriterTime> ofOutputs) {
+        times = ofOutputs;
+    }
+
     /** Continues from the metadata of the committed offset. Called before {@link #startAt}. */
     void resume(CommitMetadata metadata) {
         committed = metadata;
         partitionTimeMs = metadata.partitionTimeMs();
         task.resume(task.source(order.topic()), metadata);
+        times = MergeState.decode(metadata.order()).times();
+        if (watermark != null) {
+            watermark.onRead(partitionTimeMs, reading.nowMs());
+        }
         endMark = EndMarks.of(metadata);
         isOfEarlierEnd = true;
     }
@@ -159,7 +183,7 @@ final class InputQueue {
                 writers.put(lane.writer(), new MergeState.Progress(nextRow, timeMs));
             }
         }
-        return metadata.withOrder(new MergeState(task.frontier(), writers).encode());
+        return metadata.withOrder(new MergeState(task.frontier(), times, writers).encode());
     }
 
     /** Returns the offset to commit. */
@@ -204,6 +228,7 @@ final class InputQueue {
 
     /** Passes the promises of a round to the lanes. */
     void onRound(long round, long endOffset, Map<Long, Promise> byWriter) {
+        roundEndOffset = endOffset;
         if (position() >= knownOffset) {
             knownOffset = endOffset;
             knownRound = round + 1;
@@ -211,10 +236,14 @@ final class InputQueue {
         for (Lane lane : lanes.all()) {
             if (lane.needsPromises()) {
                 Promise promise = byWriter.getOrDefault(lane.writer(), Promise.ofProducers(round));
-                lane.promises()
-                        .add(endOffset, order.hasLogicalTime(lane.writer()) ? promise.withoutPosition() : promise);
+                lane.clock().add(endOffset, order.hasLogicalTime(lane.writer()) ? promise.withoutPosition() : promise);
             }
         }
+    }
+
+    /** Returns the end that the partition had in the last round. */
+    long roundEndOffset() {
+        return roundEndOffset;
     }
 
     /** Returns true if an empty lane whose writer makes no promises need not be awaited. */
@@ -228,6 +257,13 @@ final class InputQueue {
                 && emptySinceMs == NOT_EMPTY
                 && lanes.all().stream().noneMatch(Lane::hasNext)) {
             emptySinceMs = reading.nowMs();
+        }
+    }
+
+    /** Lets the watermark become idle. The end is checked first, because the remaining records would be late. */
+    void checkIdle() {
+        if (watermark != null) {
+            watermark.onWallClock(reading.nowMs(), () -> isEmpty() && reading.isAtEnd(partition()));
         }
     }
 
@@ -278,9 +314,27 @@ final class InputQueue {
         return true;
     }
 
-    /** Called by a lane before it processes a record. */
-    void onProcessing(long offset, long timestampMs) {
-        partitionTimeMs = Math.max(partitionTimeMs, timestampMs);
+    /** Called by a lane for its next record, which may have to wait. That of the only lane advances the watermark already. */
+    void onRead(long timestampMs) {
+        if (!isSplit) {
+            advanceWatermark(timestampMs);
+        }
+    }
+
+    /** Lets a record that is about to be processed advance the watermark of the partition. */
+    void advanceWatermark(long timestampMs) {
+        if (watermark != null) {
+            watermark.onRead(reading.isFuture(timestampMs) ? TaskProgress.NONE : timestampMs, reading.nowMs());
+        }
+    }
+
+    /** Called by a lane for each record that it passes to the task. */
+    void onProcessed(long offset, long timestampMs) {
+        if (timestampMs > partitionTimeMs && order.isOrdered() && reading.isFuture(timestampMs)) {
+            reading.reportFuture(partition(), offset, timestampMs);
+        } else {
+            partitionTimeMs = Math.max(partitionTimeMs, timestampMs);
+        }
         progress.add(offset, timestampMs);
     }
 
@@ -305,7 +359,7 @@ final class InputQueue {
         InputProgress taken = progress;
         progress = new InputProgress();
         taken.advance(position());
-        lanes.onProcessed(position());
+        
         endMark = isOfEarlierEnd && taken.count() > 0 ? 0 : endMark;
         reading.lags().advance(partition(), position(), first.nextLogTimestampMs(taken.maxTimestampMs()));
         return taken;

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
+import java.util.Objects;
+import io.splashdam.streams.engine.time.WriterClock;
+import io.splashdam.streams.engine.time.Stamp;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.TaskInput;
@@ -29,7 +32,7 @@ final class Lane implements Merge.Input {
     private @Nullable Worker worker;
 
     /** Null if no round is needed to know that the lane has no further records. */
-    private @Nullable Frontier promises;
+    private @Nullable WriterClock clock;
 
     /** All records of the writer before this offset have been added. */
     private long addedOffset;
@@ -48,6 +51,8 @@ final class Lane implements Merge.Input {
     /** The position of the record that has been read, or of the last one. */
     private final Position position = new Position();
 
+    private final Stamp stamp = new Stamp(position);
+
     /** The logical time of the processed records. */
     private long logicalTimeMs = TaskProgress.NONE;
 
@@ -62,8 +67,8 @@ final class Lane implements Merge.Input {
         /** Reads a record and returns its timestamp. */
         long read(int index);
 
-        /** Reads the position that its writer has given a record. Returns false if it has none. */
-        default boolean readPosition(int index, Position into) {
+        /** Reads the stamp that its writer has given a record. Returns false if it has none. */
+        default boolean readStamp(int index, Stamp into) {
             return PositionHeader.read(batch().records().headers(index), into) != PositionHeader.NO_WRITER;
         }
 
@@ -114,16 +119,18 @@ final class Lane implements Merge.Input {
         return writer;
     }
 
-    /** Makes other lanes wait for the promises of the writer, and returns where they have to be added. */
-    Frontier promises() {
-        if (promises == null) {
-            promises = new Frontier();
-        }
-        return promises;
+    /** Makes other lanes wait for the promises of the writer. */
+    void awaitPromises() {
+        clock = new WriterClock(stamp);
+    }
+
+    /** Requires {@link #needsPromises}. */
+    WriterClock clock() {
+        return Objects.requireNonNull(clock);
     }
 
     boolean needsPromises() {
-        return promises != null;
+        return clock != null;
     }
 
     /** Lets a worker thread run the task. Must be called before the first record. */
@@ -205,12 +212,19 @@ final class Lane implements Merge.Input {
             if (index < part.to()) {
                 nextTimestampMs = part.read(index);
                 round = part.batch().round();
-                rule.locate(part, index, nextTimestampMs, logicalTimeMs, position);
+                rule.locate(part, index, nextTimestampMs, logicalTimeMs, stamp);
+                if (clock != null) {
+                    clock.onRecord(round);
+                }
+                queue.onRead(nextTimestampMs);
                 isRead = true;
                 return true;
             }
             // A batch without records only advances the offset, for example past a transaction marker.
             remove(part);
+        }
+        if (clock != null && isEmpty()) {
+            clock.onEmpty(addedOffset);
         }
         return false;
     }
@@ -254,10 +268,14 @@ final class Lane implements Merge.Input {
     public Position frontier(long ofRound) {
         Position promised = !isEmpty() || queue.isIdling()
                 ? Position.FIRST
-                : promises != null
-                        ? promises.at(addedOffset, ofRound)
+                : clock != null ? clock.onEmpty(addedOffset).frontier(ofRound)
                         : queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
         return rule.isMonotonic() && !queue.isIdling() ? Position.max(position, promised) : promised;
+    }
+
+    /** Returns the timestamp of the next record. Requires {@link #hasNext}. */
+    long nextTimestampMs() {
+        return nextTimestampMs;
     }
 
     /** Processes the next record. Requires {@link #hasNext}. */
@@ -267,7 +285,7 @@ final class Lane implements Merge.Input {
         isRead = false;
         logicalTimeMs = position.timeMs();
         nextRow = part.row(index);
-        queue.onProcessing(part.batch().offset(processed), nextTimestampMs);
+        queue.onProcessed(part.batch().offset(processed), nextTimestampMs);
         if (index == part.to()) {
             remove(part);
         }

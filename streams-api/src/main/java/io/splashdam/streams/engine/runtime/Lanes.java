@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.time.Stamp;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.time.Position;
@@ -33,11 +34,10 @@ final class Lanes {
     private final Map<Long, Lane> byWriter = new LinkedHashMap<>();
     private final LongFunction<Lane> factory;
 
-    /** Null unless the partition has blocks. */
-    private final @Nullable Consumer<RowBlock> watermarks;
+    private final boolean isPacked;
 
-    private final Deque<Watermarks> pendingWatermarks = new ArrayDeque<>();
-    private final Position ignored = new Position();
+
+    private final Stamp ignored = new Stamp(new Position());
 
     /** The offset at which the source continues. */
     private long cursor;
@@ -45,11 +45,11 @@ final class Lanes {
     /** All records before this offset have been seen, so that their writers have lanes. */
     private long seenOffset;
 
-    private record Watermarks(long offset, RowBlock block) {}
 
-    Lanes(LongFunction<Lane> factory, @Nullable Consumer<RowBlock> watermarks) {
+
+    Lanes(LongFunction<Lane> factory, boolean isPacked) {
         this.factory = factory;
-        this.watermarks = watermarks;
+        this.isPacked = isPacked;
     }
 
     Collection<Lane> all() {
@@ -101,8 +101,8 @@ final class Lanes {
         RecordBatch records = batch.records();
         for (int index = 0; index < records.count(); index++) {
             long offset = batch.offset(index);
-            Lane lane = laneOf(records, index, offset);
-            if (lane == null || lane.addedOffset() < cursor || offset < lane.addedOffset()) {
+            Lane lane = of(writerOf(records, index));
+ if ( lane.addedOffset() < cursor || offset < lane.addedOffset()) {
                 continue;
             }
             if (lane.sizeBytes() > shareBytes) {
@@ -125,30 +125,15 @@ final class Lanes {
         seenOffset = Math.max(seenOffset, cursor);
     }
 
-    /** Returns the lane of a record, or null if it is a block of watermarks. */
-    private @Nullable Lane laneOf(RecordBatch records, int index, long offset) {
-        if (watermarks == null) {
-            return of(PositionHeader.read(records.headers(index), ignored));
+    private long writerOf(RecordBatch records, int index) {
+        if (!isPacked) {
+            return PositionHeader.read(records.headers(index), ignored);
         }
         RowBlock block = PackedInput.blockOf(records, index);
-        if (block == null || block.kind() != RowBlock.Kind.WATERMARKS) {
-            return of(block == null ? PositionHeader.NO_WRITER : block.writer());
-        }
-        if (offset >= seenOffset) {
-            int at = records.values().at(index);
-            byte[] copy = Arrays.copyOfRange(
-                    records.values().bytes(), at, at + records.values().length(index));
-            pendingWatermarks.add(new Watermarks(offset, Objects.requireNonNull(RowBlock.of(copy, 0, copy.length))));
-        }
-        return null;
+        return block == null ? PositionHeader.NO_WRITER : block.writer();
     }
 
-    /** Passes on the watermarks before an offset, up to which all rows have been processed. */
-    void onProcessed(long offset) {
-        while (watermarks != null && !pendingWatermarks.isEmpty() && pendingWatermarks.getFirst().offset < offset) {
-            watermarks.accept(pendingWatermarks.removeFirst().block);
-        }
-    }
+
 
     /**
      * Moves the cursor to the first record that one of some lanes lacks.

@@ -5,7 +5,7 @@ import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.task.TaskInput;
-import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.Stamp;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class PackedInput implements Lane.Part {
 
     private final TaskInput input;
-    private final Consumer<RowBlock> watermarks;
+
     private final Deque<SourceBatch> packed = new ArrayDeque<>();
     private final SourceBatch rows = new SourceBatch();
     private long sizeBytes;
@@ -28,14 +28,12 @@ final class PackedInput implements Lane.Part {
     private int firstRow;
     private long skippedRow;
 
-    // The position of a row is in the numbers from its start to that of the next row.
+    // The stamp of a row is in the numbers from its start to that of the next row.
     private long[] numbers = {};
     private int[] starts = {0};
 
-    /** @param watermarks receives a block of watermarks when all rows before it have been processed */
-    PackedInput(TaskInput input, Consumer<RowBlock> watermarks) {
+    PackedInput(TaskInput input) {
         this.input = input;
-        this.watermarks = watermarks;
     }
 
     /** Returns the block in a record, or null if it is an ordinary record. */
@@ -100,29 +98,28 @@ final class PackedInput implements Lane.Part {
         RowBlock block = blockOf(records, index);
         if (block == null) {
             into.add(records, index);
-        } else if (block.kind() == RowBlock.Kind.WATERMARKS) {
-            watermarks.accept(block);
+        
         } else if (block.kind().lacksValues() && input.readsValues()) {
             throw new StartFailure(rows.partition() + " has rows without values at offset " + rows.baseOffset()
                     + ", but the topology now reads values; let the earlier topology process them first");
         } else {
             into.borrow(records.values().bytes());
             while (block.nextRow()) {
-                addPosition(block, into.count());
+                addStamp(block, into.count());
                 addRow(block, into);
             }
         }
     }
 
-    private void addPosition(RowBlock block, int row) {
+    private void addStamp(RowBlock block, int row) {
         if (row + 1 == starts.length) {
             starts = Arrays.copyOf(starts, 2 * starts.length);
         }
-        starts[row + 1] = starts[row] + block.positionLength();
+        starts[row + 1] = starts[row] + block.stampLength();
         if (numbers.length < starts[row + 1]) {
             numbers = Arrays.copyOf(numbers, 2 * starts[row + 1]);
         }
-        System.arraycopy(block.position(), 0, numbers, starts[row], block.positionLength());
+        System.arraycopy(block.stamp(), 0, numbers, starts[row], block.stampLength());
     }
 
     private static void addRow(RowBlock block, RecordBatch into) {
@@ -157,7 +154,7 @@ final class PackedInput implements Lane.Part {
     }
 
     @Override
-    public boolean readPosition(int index, Position into) {
+    public boolean readStamp(int index, Stamp into) {
         into.set(numbers, starts[index], starts[index + 1]);
         return true;
     }

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.Stamp;
 import java.util.function.LongPredicate;
 
 /** Gives the records of a {@link Lane} their positions. */
@@ -10,7 +11,7 @@ sealed interface PositionRule {
      *
      * @param logicalTimeMs that of the lane's previous record
      */
-    void locate(Lane.Part part, int index, long timestampMs, long logicalTimeMs, Position into);
+    void locate(Lane.Part part, int index, long timestampMs, long logicalTimeMs, Stamp into);
 
     /** Returns true if a record is expected not to precede the one before it. */
     default boolean isMonotonic() {
@@ -20,8 +21,8 @@ sealed interface PositionRule {
     /** Orders records as Kafka Streams does: by the timestamps of the next records of the partitions. */
     record ByTimestamp() implements PositionRule {
         @Override
-        public void locate(Lane.Part part, int index, long timestampMs, long logicalTimeMs, Position into) {
-            into.clear().append(timestampMs);
+        public void locate(Lane.Part part, int index, long timestampMs, long logicalTimeMs, Stamp into) {
+            into.position().clear().append(timestampMs);
         }
 
         @Override
@@ -35,13 +36,17 @@ sealed interface PositionRule {
      *
      * @param source see {@link Position#source}
      * @param application the first step of the path
+     * @param hasWriter true if the records have stamps, whose times apply
      * @param isFuture returns true for a timestamp that must not advance the time
      */
-    record OfSource(long source, int application, LongPredicate isFuture) implements PositionRule {
+    record OfSource(long source, int application, boolean hasWriter, LongPredicate isFuture) implements PositionRule {
         @Override
-        public void locate(Lane.Part part, int index, long timestampMs, long logicalTimeMs, Position into) {
-            long timeMs = timestampMs > logicalTimeMs && !isFuture.test(timestampMs) ? timestampMs : logicalTimeMs;
-            into.set(timeMs, source, part.row(index)).append(application);
+        public void locate(Lane.Part part, int index, long timestampMs, long logicalTimeMs, Stamp into) {
+            if (hasWriter) {
+ part.readStamp(index, into);
+ }
+ long timeMs = timestampMs > logicalTimeMs && !isFuture.test(timestampMs) ? timestampMs : logicalTimeMs;
+            into.position().set(timeMs, source, part.row(index)).append(application);
         }
     }
 
@@ -52,13 +57,13 @@ sealed interface PositionRule {
      */
     record OfWriter(int application) implements PositionRule {
         @Override
-        public void locate(Lane.Part part, int index, long timestampMs, long logicalTimeMs, Position into) {
-            if (!part.readPosition(index, into)) {
+        public void locate(Lane.Part part, int index, long timestampMs, long logicalTimeMs, Stamp into) {
+            if (!part.readStamp(index, into)) {
                 throw new IllegalStateException("Expected a position at offset "
                         + part.batch().offset(index) + " of " + part.batch().partition() + ", but found none");
             }
             if (application >= 0) {
-                into.append(application);
+                into.position().append(application);
             }
         }
     }

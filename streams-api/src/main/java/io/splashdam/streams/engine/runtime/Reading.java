@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
+import java.time.Instant;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.metrics.InputLags;
 import java.util.ArrayDeque;
@@ -8,12 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds what the {@linkplain InputQueue queues} of a thread share. Without a source, as in a test driver, only the
- * records that have been added are ordered.
+ * records that have been added are ordered, and no timestamp is in the future.
  *
  * <p>Owned by the stream thread.
  */
 final class Reading {
+    private static final Logger log = LoggerFactory.getLogger(Reading.class);
     private static final int MAX_SPARE_BATCHES = 8;
+    private static final long REPORT_INTERVAL_MS = 10_000;
 
     /** Full batches that have been processed, whose memory is used again. */
     private final Deque<SourceBatch> spare = new ArrayDeque<>();
@@ -24,6 +29,8 @@ final class Reading {
     private @Nullable RecordSource source;
     private long nowMs;
     private long nextRound = 1;
+    private long futureRecords;
+    private long reportedMs = -REPORT_INTERVAL_MS;
 
     Reading(EngineConfig config) {
         this.lags = config.metrics().meter().lags();
@@ -49,7 +56,24 @@ final class Reading {
     }
 
     boolean isFuture(long timestampMs) {
-        return timestampMs - nowMs > maxAheadMs;
+        return timestampMs - nowMs > maxAheadMs && source != null;
+    }
+
+    /** Logs a record whose timestamp {@link #isFuture}, and the number of those since the last one that was logged. */
+    void reportFuture(TopicPartition partition, long offset, long timestampMs) {
+        futureRecords++;
+        if (Math.abs(nowMs - reportedMs) >= REPORT_INTERVAL_MS) {
+            reportedMs = nowMs;
+            log.warn(
+                    "The record at offset {} of {} has the timestamp {}, which is more than timestamp.ahead.max.ms={} ahead of"
+                            + " the clock. It is processed, but advances no time. Such records so far: {}",
+                    offset, partition, Instant.ofEpochMilli(timestampMs), maxAheadMs, futureRecords);
+        }
+    }
+
+    /** Returns true if a partition has no records left in the log. This may take a while. */
+    boolean isAtEnd(TopicPartition partition) {
+        return source == null || source.isAtEnd(partition);
     }
 
     /** Returns false if no record ever waits for a partition. */

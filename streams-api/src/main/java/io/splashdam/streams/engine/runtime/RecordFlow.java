@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
+import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.task.LocalPartitions;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the stream thread. Methods that run tasks throw an {@link OperatorFailure} if the user's code fails.
  */
 final class RecordFlow {
-    /** Exchanges are drained, and watermarks advance, at least after so many records. */
+    /** Exchanges are drained at least after so many records. */
     private static final int MAX_RUN_RECORDS = 512;
 
     // A partition is paused while its queue exceeds one of these: a limit for itself, and its share of the total.
@@ -56,7 +58,7 @@ final class RecordFlow {
     private final WorkLimit workerLimit = new WorkLimit(WORKER_RESULTS_BUDGET_MS, 1, MAX_WORKER_RESULTS);
     private List<ConnectedTasks> groups = List.of();
     private List<Task> tasks = List.of();
-    private Consumer<Collection<Task>> advanceWatermarks = some -> {};
+    
     /** The lanes for which records wait, by the first task that takes these records. As of the last {@link #prepareRead}. */
     private final Map<Task, List<Lane>> awaited = new HashMap<>();
 
@@ -108,19 +110,23 @@ final class RecordFlow {
     }
 
     /** Sets the tasks whose records are ordered together. */
-    void arrange(Collection<Map<Task, SubTopology>> connected, Consumer<Collection<Task>> watermarks) {
+    void arrange(Collection<Map<Task, SubTopology>> connected, BiConsumer<ConnectedTasks, Map<Task, SubTopology>> setClock) {
         tasks = connected.stream().flatMap(group -> group.keySet().stream()).toList();
         Map<Task, List<InputQueue>> byTask = queues.values().stream().collect(Collectors.groupingBy(InputQueue::task));
         groups = connected.stream()
-                .map(group -> new ConnectedTasks(
+                .map(group -> {
+ ConnectedTasks made = new ConnectedTasks(
                         group,
                         topic -> exchanges.of(topic) != null,
                         group.size() == 1
                                 ? byTask.getOrDefault(group.keySet().iterator().next(), List.of())
                                 : queues.values(),
-                        reading.mayWait()))
+                        reading.mayWait());
+ setClock.accept(made, group);
+ return made;
+ })
                 .toList();
-        advanceWatermarks = watermarks;
+        
         maxSplitBytes = maxWaitingBytes
                 / Math.max(
                         1, queues.values().stream().filter(InputQueue::isSplit).count());
@@ -208,14 +214,56 @@ final class RecordFlow {
 
     /** Returns the time in milliseconds after which {@link #prepareRead} has a round to begin. */
     long roundDueInMs() {
-        return awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises)
-                ? rounds.dueInMs(wasTurnFull)
+        return awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises) || groups.stream().anyMatch(ConnectedTasks::followsWriters) ? rounds.dueInMs(wasTurnFull)
                 : Long.MAX_VALUE;
     }
 
     private void refresh() {
         rounds.finish(queues.values());
         groups.forEach(ConnectedTasks::refresh);
+    }
+
+    /** Advances event time as far as it can without records. Returns true if that has forwarded some. */
+    boolean advanceClocks() {
+        boolean hasForwarded = false;
+        rounds.finish(queues.values());
+        for (ConnectedTasks group : groups) {
+            GroupClock clock = group.clock();
+            if (clock != null) {
+                group.refresh();
+                group.queues().forEach(InputQueue::checkIdle);
+                hasForwarded |= clock.advance();
+            }
+        }
+        return hasForwarded;
+    }
+
+    /** Returns true if later tasks need a commit to learn the time of these. */
+    boolean hasUncommittedTimes() {
+        return clocks().anyMatch(clock -> clock.hasUncommitted(reading.nowMs()));
+    }
+
+    /** Adds the offsets to {@link #nextOffsets} whose times have changed. */
+    void commitTimes() {
+        clocks().flatMap(clock -> clock.onCommit(reading.nowMs()).stream())
+                .forEach(queue -> nextOffsets.put(queue.partition(), queue.position()));
+    }
+
+    private Stream<GroupClock> clocks() {
+        return groups.stream().flatMap(group -> Stream.ofNullable(group.clock()));
+    }
+
+    /** See {@link Engine#checkTime}. */
+    BooleanSupplier checkTime() {
+        long round = reading.nextRound();
+        Map<InputQueue, Long> ends = new HashMap<>();
+        rounds.onActivity();
+        return () -> groups.stream()
+                .filter(ConnectedTasks::followsWriters)
+                .flatMap(group -> group.queues().stream())
+                .filter(InputQueue::isSplit)
+                .allMatch(queue -> rounds.finishedRound() >= round
+                        && queue.position() >= ends.computeIfAbsent(queue, InputQueue::roundEndOffset));
     }
 
     /** Returns true if a record can be processed without waiting. */
@@ -257,9 +305,13 @@ final class RecordFlow {
         while (!isTurnOver && !isFull && group.next() != null) {
             records += processRun(group);
             drainExchanges();
-            advanceWatermarks.accept(group.tasks());
+            
             isTurnOver |= turn.isOver() || areOutputsFull.getAsBoolean();
             isFull = areStoresFull(group.tasks());
+        }
+        GroupClock clock = group.clock();
+        if (clock != null && records > 0) {
+            clock.advance();
         }
         for (InputQueue queue : group.queues()) {
             report(queue, nowMs);
@@ -277,8 +329,7 @@ final class RecordFlow {
             if (exchanges.count() > 0 && group.needsEmptyExchanges(queue)) {
                 exchanges.drain();
             }
-            queue.task().begin(lane.position());
-            lane.processNext();
+            group.process(lane);
             records++;
             isTurnOver = turn.isOver() || areOutputsFull.getAsBoolean();
             if (isTurnOver || queue.task().isFull() || records == MAX_RUN_RECORDS || exchanges.isFull(maxExchanged)) {

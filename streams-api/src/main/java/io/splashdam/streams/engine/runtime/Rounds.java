@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.time.Promise;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.time.Frontier;
@@ -49,17 +50,23 @@ final class Rounds {
     private long endedMs;
     private long activeMs;
     private boolean isFailing;
+    private long finishedRound;
 
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final Map<TopicPartition, Long> beginningOffsets = new HashMap<>();
-    private final Map<Set<Part>, UpstreamProgress> upstream = new HashMap<>();
+    private final UpstreamProgress upstream;
 
-    private record Result(long round, Map<TopicPartition, Long> ends, Map<Long, Frontier.Promise> promises) {}
+    /** A topic of the log, and the sub-topology that merges its writers. */
+    private record Merged(String topic, Part reader, List<Part> writers) {}
+
+    /** @param promises by topic and writer */
+    private record Result(long round, Map<TopicPartition, Long> ends, Map<String, Map<Long, Promise>> promises) {}
 
     Rounds(TaskPlan plan, LogClient logClient, Reading reading) {
         this.plan = plan;
         this.logClient = logClient;
         this.reading = reading;
+        this.upstream = new UpstreamProgress(plan.order().graph(), plan.upstreamTasks());
     }
 
     void attach(Executor reader, Runnable onResult) {
@@ -70,6 +77,11 @@ final class Rounds {
     /** Called when records have arrived or have been processed. */
     void onActivity() {
         activeMs = reading.nowMs();
+    }
+
+    /** Returns the last round whose promises the queues have. */
+    long finishedRound() {
+        return finishedRound;
     }
 
     /** Returns the time until the next round may begin, in milliseconds. */
@@ -87,11 +99,12 @@ final class Rounds {
                 .filter(queue -> queue.lanes().stream().anyMatch(Lane::needsPromises))
                 .toList();
         Set<TopicPartition> own = asking.stream().map(InputQueue::partition).collect(Collectors.toSet());
-        Set<Part> writers = asking.stream()
-                .flatMap(queue -> plan.order().awaitedWriters(queue.topic()).stream())
+        Set<Merged> merged = asking.stream()
+                .map(queue -> new Merged(queue.partition().topic(), plan.order().part(queue.task().id().subtopology()), plan.order().awaitedWriters(queue.topic())))
+                .filter(each -> !each.writers.isEmpty())
                 .collect(Collectors.toSet());
         long round = reading.beginRound();
-        running = CompletableFuture.supplyAsync(() -> read(round, own, writers), executor);
+        running = CompletableFuture.supplyAsync(() -> read(round, own, merged), executor);
         var unused = running.whenComplete((result, failure) -> wakeup.run());
     }
 
@@ -108,9 +121,10 @@ final class Rounds {
             for (InputQueue queue : queues) {
                 Long end = result.ends.get(queue.partition());
                 if (end != null) {
-                    queue.onRound(result.round, end, result.promises);
+                    queue.onRound(result.round, end, result.promises.getOrDefault(queue.partition().topic(), Map.of()));
                 }
             }
+            finishedRound = result.round;
             isFailing = false;
         } catch (CompletionException e) {
             if (!isFailing) {
@@ -120,17 +134,13 @@ final class Rounds {
         }
     }
 
-    private Result read(long round, Set<TopicPartition> own, Set<Part> writers) {
-        UpstreamProgress progress = upstream.computeIfAbsent(
-                writers, any -> new UpstreamProgress(plan.order().graph(), writers, plan::taskCount));
-        Map<String, Set<String>> topics = progress.topics();
+    private Result read(long round, Set<TopicPartition> own, Set<Merged> merged) {
+        Map<String, Set<String>> topics = upstream.topics(merged.stream().flatMap(each -> each.writers.stream()));
         Map<Input, Committed> commits = new HashMap<>();
         for (String id : topics.keySet()) {
             logClient.latestCommits(id).forEach((partition, commit) -> {
-                Position frontier = MergeState.decode(
-                                CommitMetadata.decode(commit.metadata()).order())
-                        .frontier();
-                commits.put(new Input(id, partition), new Committed(commit.offset(), frontier));
+                MergeState state = MergeState.decode(CommitMetadata.decode(commit.metadata()).order());
+                commits.put(new Input(id, partition), new Committed(commit.offset(), state));
             });
         }
         Set<TopicPartition> wanted = new HashSet<>(own);
@@ -141,7 +151,9 @@ final class Rounds {
                 commits.computeIfAbsent(new Input(id, partition), any -> atBeginning(partition));
             }
         }));
-        Map<Long, Frontier.Promise> promises = progress.advance(new UpstreamProgress.Round(round, commits, ends));
+        upstream.advance(new UpstreamProgress.Round(round, commits, ends));
+        Map<String, Map<Long, Promise>> promises = new HashMap<>();
+        merged.forEach(each -> promises.put(each.topic, upstream.promises(each.topic, each.reader)));
         // A queue of a task that has arrived since then has other writers.
         Map<TopicPartition, Long> ownEnds = new HashMap<>(ends);
         ownEnds.keySet().retainAll(own);
@@ -158,6 +170,6 @@ final class Rounds {
     }
 
     private Committed atBeginning(TopicPartition partition) {
-        return new Committed(beginningOffsets.computeIfAbsent(partition, logClient::beginningOffset), Position.FIRST);
+        return new Committed(beginningOffsets.computeIfAbsent(partition, logClient::beginningOffset), MergeState.NONE);
     }
 }

@@ -1,5 +1,9 @@
 package io.splashdam.streams.engine.runtime;
 
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.HashMap;
+import java.util.Queue;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.DropCounts;
@@ -69,6 +73,10 @@ public final class StreamThread {
     private ThreadMetrics metrics = ThreadMetrics.NONE;
     private Set<TaskId> countedTasks = Set.of();
     private long writeStepEndedMs;
+
+    /** The requests that the present engine works on, and its tests for them. */
+    private final Map<CountDownLatch, BooleanSupplier> timeChecks = new HashMap<>();
+
     private volatile Engine engine;
     private volatile RecordSource source;
     private volatile boolean isRunningAllTasks;
@@ -77,6 +85,7 @@ public final class StreamThread {
     private volatile @Nullable Executor storeFlusher;
 
     private volatile @Nullable EndInputRequest endInputRequest;
+    private final Queue<CountDownLatch> timeRequests = new ConcurrentLinkedQueue<>();
     private volatile boolean isClosing;
     private volatile boolean isKeepingMembership;
     private volatile boolean isClosingAllInstances;
@@ -255,6 +264,7 @@ public final class StreamThread {
 
     private void loop() {
         CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
+        timeChecks.clear();
         WorkCycle cycle = new WorkCycle(tasks, schedule, clock, metrics);
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
@@ -262,7 +272,7 @@ public final class StreamThread {
             logDrops(false);
             writeStoresIfRequested();
             endInputIfRequested();
-
+            commitTimeIfRequested();
             engine.forwardAsyncResults();
             if (tasks.isStandby()) {
                 standBy();
@@ -334,6 +344,20 @@ public final class StreamThread {
         }
     }
 
+    private void commitTimeIfRequested() {
+        for (CountDownLatch request : timeRequests) {
+            if (timeChecks.computeIfAbsent(request, any -> engine.checkTime()).getAsBoolean() && tasks.canCommit()) {
+                if (!isPaused) {
+                    engine.punctuate(clock.millis());
+                    engine.commitIfNeeded();
+                }
+                timeRequests.remove(request);
+                timeChecks.remove(request);
+                request.countDown();
+            }
+        }
+    }
+
     /** Closes everything, even if closing one resource fails. Returns the first failure. */
     private @Nullable Throwable closeResources(@Nullable Throwable before) {
         Throwable failure = before;
@@ -382,6 +406,17 @@ public final class StreamThread {
     /** See {@link CommitCycle#awaitFinished}. May be called by any thread. */
     public boolean awaitPendingCommit(long timeoutNs) throws InterruptedException {
         return engine.awaitPendingCommit(timeoutNs);
+    }
+
+    /**
+     * Returns a latch that opens when the tasks have followed the present time of their writers, and have committed the
+     * results. May be called by any thread.
+     */
+    public CountDownLatch followWriters() {
+        CountDownLatch request = new CountDownLatch(1);
+        timeRequests.add(request);
+        wakeup();
+        return request;
     }
 
     /** Returns true if this thread runs the task. May be called by any thread. */

@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.exchange.WatermarkRoutes;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.Copartition;
@@ -64,9 +63,7 @@ public record TaskPlan(
         return new TaskPlan(groups, partitions, repartitionPartitionCounts, addedPartitions, kept, counts);
     }
 
-    int taskCount(Part upstream) {
-        return upstreamTasks.getOrDefault(upstream, 0);
-    }
+    
 
     /**
      * Returns the numbers of the tasks whose records the reader of a topic merges.
@@ -75,7 +72,7 @@ public record TaskPlan(
      */
     List<Long> awaitedWriters(String topic) {
         List<Long> writers = order.awaitedWriters(topic).stream()
-                .flatMap(part -> IntStream.range(0, taskCount(part)).mapToObj(part::writer))
+                .flatMap(part -> IntStream.range(0, upstreamTasks.getOrDefault(part, 0)).mapToObj(part::writer))
                 .toList();
         if (writers.size() > MAX_WRITERS) {
             throw new StartFailure("Topic " + topic + " is written by " + writers.size()
@@ -162,10 +159,7 @@ public record TaskPlan(
                 .orElse(otherwise);
     }
 
-    /** Returns the ways of the watermarks with {@link Exchange#PACKED}. */
-    public static WatermarkRoutes watermarkRoutes(ProcessorTopology topology) {
-        return new WatermarkRoutes(topology, ordered(topology));
-    }
+
 
     /** Returns the total number of tasks. */
     public int taskCount() {

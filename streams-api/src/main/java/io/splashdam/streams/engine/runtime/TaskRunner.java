@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * <p>Owned by the stream thread.
  */
 final class TaskRunner {
-    /** How long rows and watermarks wait for a commit before they are sent without it. */
+    /** How long rows wait for a commit before they are sent without it. */
     private static final long LINGER_MS = 200;
 
     private final ProcessorTopology topology;
@@ -34,8 +34,7 @@ final class TaskRunner {
     private final List<IdlePartitions> idlePartitions;
 
     private List<Task> upstreamFirst = List.of();
-    private WatermarkFlow watermarks;
-    private Predicate<TopicPartition> isAtEnd = partition -> true;
+    
     private boolean hasUncommitted;
     private long nowMs;
     private long sentMs;
@@ -51,23 +50,17 @@ final class TaskRunner {
         this.flow = wiring.flow();
         this.deferred = new DeferredWork(turn);
         this.idlePartitions = new Upstream(topology)
-                .sourcesThatMeetBehindHolders().stream()
+                .sourcesThatMeetBehindHolders(wiring.order()::hasPositions).stream()
                         .map(sources -> new IdlePartitions(sources, config.applicationId(), logClient))
                         .toList();
-        this.watermarks = new WatermarkFlow(topology, List.of(), config.exchange(), () -> {}, this::isAtEnd);
+        
     }
 
-    /** Sets the order in which tasks receive the time and watermarks: upstream tasks first. */
+    /** Sets the order in which tasks receive the time: upstream tasks first. */
     void setTaskOrder(List<Task> ordered) {
         upstreamFirst = ordered;
-        List<Task> inMemory = ordered.stream()
-                .filter(task -> !wiring.topicWatermarks().combinesInputs(task))
-                .toList();
-        // A new task applies its stored watermarks before its first record.
-        sentMs = 0;
-        watermarks = new WatermarkFlow(topology, inMemory, config.exchange(), localPartitions::drain, this::isAtEnd);
         deferred.tasks(ordered);
-        flow.arrange(wiring.connected(ordered), some -> watermarks.advance(some, nowMs));
+        flow.arrange(wiring.connected(ordered), wiring::setClock);
     }
 
     /** See {@link Engine#startWorkers}. */
@@ -82,7 +75,7 @@ final class TaskRunner {
     void attach(RecordSource source, WorkLimit cacheLimit, Executor roundReader) {
         turn.attach(cacheLimit, source::wakeup);
         flow.attach(source, roundReader);
-        isAtEnd = source::isAtEnd;
+        
     }
 
     /** See {@link Engine#hasNext}. */
@@ -102,16 +95,7 @@ final class TaskRunner {
         }
     }
 
-    /**
-     * Returns true if a partition has no records left. It is checked once before the partition becomes idle, because
-     * time then advances without it and its remaining records would be late.
-     */
-    private boolean isAtEnd(Task task, String topic) {
-        TopicPartition partition =
-                new TopicPartition(wiring.logTopic(topic), task.id().partition());
-        InputQueue queue = wiring.queues().get(partition);
-        return (queue == null || queue.isEmpty()) && isAtEnd.test(partition);
-    }
+
 
     /**
      * Sets the wall-clock time and runs the punctuations that are due. The time does not change between two calls. Must
@@ -133,9 +117,9 @@ final class TaskRunner {
                     hasPunctuated = true;
                 }
             }
-            hasUncommitted |= watermarks.advance(nowMs) || hasPunctuated;
+            hasUncommitted |= flow.advanceClocks() || hasPunctuated || flow.hasUncommittedTimes();
             if (Math.abs(nowMs - sentMs) >= LINGER_MS) {
-                hasUncommitted |= wiring.topicWatermarks().advance(nowMs, this::isAtEnd);
+                
                 sendBlocks();
             }
             return hasPunctuated;
@@ -144,10 +128,10 @@ final class TaskRunner {
         }
     }
 
-    /** Sends the rows and watermarks that have been collected for repartition topics. */
+    /** Sends the rows that have been collected for repartition topics. */
     void sendBlocks() {
         wiring.outputs().flush();
-        hasUncommitted |= wiring.topicWatermarks().send(nowMs);
+        
         sentMs = nowMs;
     }
 
@@ -216,17 +200,11 @@ final class TaskRunner {
         }
     }
 
-    /**
-     * Like {@link #drain}, but also advances the watermarks that were held back by pending asynchronous calls or
-     * have come through topics, until
-     * nothing is left to process.
-     */
-    void drainWithWatermarks() {
-        drain();
-        while (wiring.topicWatermarks().advance(nowMs, this::isAtEnd)
-                || (deferred.isUsed() && watermarks.advance(nowMs))) {
+    /** Like {@link #drain}, but also advances the time that asynchronous calls have held back. */
+    void drainWithClocks() {
+        do {
             drain();
-        }
+        } while (flow.advanceClocks() || !deferred.isEmpty());
     }
 
     /** Processes all records in in-memory partitions and waits for all pending asynchronous calls. */

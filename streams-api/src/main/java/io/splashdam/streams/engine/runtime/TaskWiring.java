@@ -1,10 +1,12 @@
 package io.splashdam.streams.engine.runtime;
 
+import java.util.stream.Stream;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.time.TaskClock;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.exchange.PackedOutputs;
-import io.splashdam.streams.engine.exchange.TopicWatermarks;
-import io.splashdam.streams.engine.exchange.WatermarkRoutes;
 import io.splashdam.streams.engine.task.LocalPartition;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.RequiredSerdes;
@@ -34,13 +36,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by the stream thread.
  */
-final class TaskWiring implements TopicWatermarks.Inputs {
+final class TaskWiring {
     private final ProcessorTopology topology;
     private final TaskPlan taskPlan;
     private final EngineConfig config;
     private final LogClient logClient;
     private final PackedOutputs outputs;
-    private final TopicWatermarks topicWatermarks;
+
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final StoreOpener stores;
     private final RunnerMetrics metrics;
@@ -74,10 +76,6 @@ final class TaskWiring implements TopicWatermarks.Inputs {
                             hasValues.put(logTopic(each.topic()), !RequiredSerdes.isValueless(topology, each.topic())));
         }
         this.outputs = new PackedOutputs(outputs, hasValues);
-        this.topicWatermarks = new TopicWatermarks(
-                isPacked ? TaskPlan.watermarkRoutes(topology) : new WatermarkRoutes(topology, List.of()),
-                this.outputs,
-                this);
         this.stores = stores;
         this.metrics = new RunnerMetrics(config.metrics());
         this.reading = new Reading(config);
@@ -131,11 +129,11 @@ final class TaskWiring implements TopicWatermarks.Inputs {
                 () -> stores.directory(new TaskId(part.id(), partition)).toFile(),
                 nowMs,
                 turn,
-                new TaskOrder(taskPlan.order(), sequencer(part)));
+                new TaskOrder(order(), sequencer(part), order().isOrdered(part.id()) ? reading::isFuture : any -> false));
         Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
         tasks.put(task.id(), task);
         metrics.add(task, part, this::logTopic);
-        topicWatermarks.add(task, part);
+        
         part.sources().forEach(source -> source.topics().forEach(topic -> connect(task, part, source, topic)));
     }
 
@@ -163,7 +161,7 @@ final class TaskWiring implements TopicWatermarks.Inputs {
             downstreamTimes.add(task, part, topic, Exchange.physical(config.applicationId(), topic));
         } else if (local == null && partition < partitionCount(logTopic(topic))) {
             TopicPartition read = new TopicPartition(logTopic(topic), partition);
-            task.startReading(topic);
+            
             InputOrder order = new InputOrder(
                     topic,
                     read,
@@ -172,10 +170,38 @@ final class TaskWiring implements TopicWatermarks.Inputs {
                     taskPlan.awaitedWriters(topic),
                     source.timestampExtractor() != null,
                     taskPlan.order().applicationIndex());
-            boolean isPacked = order.kind() == InputOrder.Kind.PACKED;
-            queues.put(
-                    read,
-                    new InputQueue(task, order, reading, isPacked ? topicWatermarks.startReading(task, topic) : null));
+            InputQueue queue = new InputQueue(task, order, reading, source.watermarks());
+            queues.put(read, queue);
+            addToClock(queue, source);
+        }
+    }
+
+    /** Watermarks come from the source, or pass a repartition topic. Holds pass all topics. */
+    private void addToClock(InputQueue queue, SourceNode source) {
+        TaskClock clock = queue.task().clock();
+        Stream.ofNullable(queue.watermark()).forEach(clock::addInput);
+        boolean hasWatermarks = topology.isRepartition(queue.topic())
+                && order().awaitedWriters(queue.topic()).stream()
+                        .anyMatch(writer -> order().watermarkBoundMs(writer.subTopology().id()) >= 0);
+        for (Lane lane : queue.isSplit() ? queue.lanes() : List.<Lane>of()) {
+            clock.addHold(source.name(), lane.clock()::heldMs);
+            if (hasWatermarks) {
+                clock.addInput(lane.clock());
+            }
+        }
+    }
+
+    /** Gives tasks a clock if their time depends on watermarks or on held records. */
+    void setClock(ConnectedTasks group, Map<Task, SubTopology> parts) {
+        if (parts.values().stream().anyMatch(part -> order().isTimed(part.id()))) {
+            GroupClock clock = new GroupClock(parts, group.queues(), order(), this::logTopic, localPartitions::drain);
+            parts.values().stream()
+                    .flatMap(part -> part.sinks().stream())
+                    .map(SinkNode::topic)
+                    .distinct()
+                    .filter(topic -> localPartitions.of(topic) != null)
+                    .forEach(topic -> clock.connect(topic, parts, order().before(topic)));
+            group.setClock(clock);
         }
     }
 
@@ -187,27 +213,15 @@ final class TaskWiring implements TopicWatermarks.Inputs {
     }
 
     /** New partitions lead to a new plan, and so to a new engine. */
-    @Override
-    public int partitionCount(String logTopic) {
+    private int partitionCount(String logTopic) {
         return partitionCounts.computeIfAbsent(logTopic, logClient::partitionCount);
     }
 
-    @Override
-    public int taskCount(SubTopology part) {
-        return taskPlan.partitions().getOrDefault(part.id(), 0);
-    }
 
-    @Override
-    public long position(TopicPartition partition) {
-        return Objects.requireNonNull(queues.get(partition)).position();
-    }
 
-    @Override
-    public Map<TopicPartition, Long> ends(String topic) {
-        return logClient.logEndOffsets(IntStream.range(0, partitionCount(topic))
-                .mapToObj(number -> new TopicPartition(topic, number))
-                .collect(Collectors.toSet()));
-    }
+
+
+
 
     /** Records the committed offset from which a partition is read. Partitions that no task reads are ignored. */
     void onStarted(TopicPartition partition, long nextOffset) {
@@ -232,15 +246,14 @@ final class TaskWiring implements TopicWatermarks.Inputs {
         queues.put(added, new InputQueue(task, order, reading, null));
     }
 
-    @Override
-    public String logTopic(String topic) {
+    private String logTopic(String topic) {
         return config.exchange().topic(topology, config.applicationId(), topic);
     }
 
     /** Removes a task without closing it. Returns the partitions that it has read. */
     List<TopicPartition> remove(Task task) {
         tasks.remove(task.id());
-        topicWatermarks.remove(task);
+        
         metrics.remove(task);
         List<TopicPartition> read = queues.entrySet().stream()
                 .filter(queue -> queue.getValue().task() == task)
@@ -295,8 +308,8 @@ final class TaskWiring implements TopicWatermarks.Inputs {
         return outputs;
     }
 
-    TopicWatermarks topicWatermarks() {
-        return topicWatermarks;
+    OrderPlan order() {
+        return taskPlan.order();
     }
 
     DownstreamTimes downstreamTimes() {

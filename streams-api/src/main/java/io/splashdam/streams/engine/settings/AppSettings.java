@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.settings;
 
+import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
@@ -230,9 +231,10 @@ public final class AppSettings {
         return exchange().orElseGet(logClient::defaultExchange);
     }
 
-    /** Returns true if the application has {@code processing.order=time} with this exchange. */
-    public boolean keepsOrder(Exchange exchange) {
-        return text("processing.order").equals("time") && exchange != Exchange.TOPIC && number("max.task.idle.ms") >= 0;
+    /** Returns true if a topology runs with {@code processing.order=time}, which watermarks imply. */
+    public boolean keepsOrder(Exchange exchange, ProcessorTopology topology) {
+        return !WatermarkedSubTopologies.of(topology).isEmpty()
+                || (text("processing.order").equals("time") && exchange != Exchange.TOPIC && number("max.task.idle.ms") >= 0);
     }
 
     /** Returns {@code commit.idle.interval.ms}, or else a given {@code commit.interval.ms}, or else what suits the log. */

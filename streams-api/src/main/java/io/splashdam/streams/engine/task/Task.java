@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
@@ -14,7 +16,6 @@ import io.splashdam.streams.engine.operator.Punctuations;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StatelessOperator;
 import io.splashdam.streams.engine.operator.TaskProgress;
-import io.splashdam.streams.engine.operator.WatermarkSource;
 import io.splashdam.streams.engine.serde.HeadersCodec;
 import io.splashdam.streams.engine.time.CombinedWatermark;
 import io.splashdam.streams.engine.time.HeldTimes;
@@ -57,7 +58,8 @@ public final class Task implements AutoCloseable {
     private final TaskPosition position;
     private final TaskMeter meter;
     private final Runnable onClosed;
-    private final NodeWatermarks nodeWatermarks;
+    private final TaskClock clock;
+    private final TaskClock.Receiver receiver = this::onWatermark;
     private final TaskOrder order;
     private final boolean isSequenced;
     private final List<TaskInput> inputs;
@@ -72,7 +74,6 @@ public final class Task implements AutoCloseable {
             @Nullable StateStores stores,
             Map<String, Outputs.TopicOutput> changelogs,
             TaskProgress taskProgress,
-            NodeWatermarks nodeWatermarks,
             Punctuations punctuations,
             TaskMeter meter,
             TaskOrder order,
@@ -81,7 +82,7 @@ public final class Task implements AutoCloseable {
         this.isSequenced = order.plan().isSequenced(id.subtopology());
         this.inputs = new ArrayList<>(sources.values());
         this.meter = meter;
-        this.nodeWatermarks = nodeWatermarks;
+        this.clock = taskProgress.clock();
         this.onClosed = onClosed;
         this.id = id;
         this.position = new TaskPosition(id.partition());
@@ -204,54 +205,43 @@ public final class Task implements AutoCloseable {
     }
 
     /** Returns true if event time advances with watermarks in this task. */
-    public boolean usesWatermarks() {
+    private boolean usesWatermarks() {
         return taskProgress.usesWatermarks();
     }
 
-    /** Returns the inputs of the task's watermark. May be called only if {@link #usesWatermarks} returns true. */
-    public CombinedWatermark watermarks() {
-        return taskProgress.watermarks();
+
+
+
+
+    public TaskClock clock() {
+        return clock;
     }
 
     /**
-     * Called when the task begins to read its partition of a topic. If the source has watermarks, the partition becomes
-     * an input of the task's watermark.
-     */
-    public void startReading(String topic) {
-        Watermarks of = source(topic).watermarks();
-        if (of != null) {
-            taskProgress.watermarks().addSource(topic, of, taskProgress.wallClockMs());
-            operators.values().forEach(operator -> {
-                if (operator instanceof WatermarkSource watermarkSource) {
-                    watermarkSource.restore(topic, taskProgress.watermarks());
-                }
-            });
-        }
-    }
-
-    /**
-     * Passes the task's watermark to all operators, upstream operators first. It stops at asynchronous calls for the
-     * windows that it has closed, and must be called again when they have completed.
+     * Implements {@link TaskClock#advance}.
      *
-     * @return true if an operator has forwarded records
      * @throws OperatorFailure if the user's code throws an exception
      */
-    public boolean advanceWatermark() {
-        return nodeWatermarks.advance(order.sequencer(), (node, watermarkMs) -> {
-            taskProgress.setStreamTime(node, watermarkMs);
-            boolean hasForwarded = call(node, operator -> operator.onWatermark(watermarkMs));
-            return punctuations.runByStreamTime(node, watermarkMs) || hasForwarded;
-        });
+    public boolean advanceClocks(long logicalTimeMs) {
+        return clock.advance(logicalTimeMs, receiver);
     }
 
-    /** Returns the watermark that has reached the sink of a repartition topic. */
-    public NodeWatermarks.Outgoing outgoingWatermark(String topic) {
-        return nodeWatermarks.outgoing(topic, watermarks().isIdle() && isIdle());
+    private boolean onWatermark(String node, long watermarkMs) {
+        taskProgress.setStreamTime(node, watermarkMs);
+        boolean hasForwarded = call(node, operator -> operator.onWatermark(watermarkMs));
+        return punctuations.runByStreamTime(node, watermarkMs) || hasForwarded;
     }
+
+    /** See {@link Sequencer#afterRelease}. */
+    public void afterCalls(Runnable action) {
+        order.sequencer().afterRelease(action);
+    }
+
+
 
     /** Returns true if the task has this node, and it holds records. */
     public boolean holdsRecords(String node) {
-        return taskProgress.oldestHeldMs(node) != HeldTimes.NOTHING;
+        return clock.isHolding(node);
     }
 
     /**

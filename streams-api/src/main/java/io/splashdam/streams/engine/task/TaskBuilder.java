@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.task;
 
+import java.util.ArrayList;
+import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
@@ -108,7 +110,7 @@ public final class TaskBuilder {
     public TaskBuilder(ProcessorTopology topology, SubTopology part, int partition, Environment environment) {
         this.partition = partition;
         this.taskProgress = new TaskProgress(
-                WatermarkedSubTopologies.of(topology).contains(part.id()) ? new CombinedWatermark() : null,
+                new TaskClock(part, environment.order().plan(), environment.order().sequencer(), environment.order().isFuture()),
                 topology::storedName);
         this.meter = new TaskMeter(
                 new TaskId(part.id(), partition).toString(),
@@ -194,7 +196,7 @@ public final class TaskBuilder {
                 stores,
                 changelogs,
                 taskProgress,
-                new NodeWatermarks(topology, part, operators, taskProgress),
+                
                 punctuations,
                 meter,
                 environment.order(),
@@ -263,14 +265,12 @@ public final class TaskBuilder {
 
     private TaskInput source(SourceNode source, String topic) {
         RecordFormat format = format(source.name(), topic, source.keySerde(), source.valueSerde());
-        Map<String, Sequencer.Gate> processors = new LinkedHashMap<>();
+        List<TaskInput.Processor> processors = new ArrayList<>();
+        boolean hasOwnTimes = !taskProgress.usesWatermarks() && (!stages.calls().isEmpty() || order.isTimed(part.id()));
         for (TopologyNode node : part.nodes()) {
-            if (!stages.calls().isEmpty()
-                    && node instanceof ProcessorNode own
+            if (hasOwnTimes && node instanceof ProcessorNode own
                     && own.operator().isCustom()) {
-                processors.put(
-                        own.name(),
-                        environment.order().sequencer().gate(stages.of(source.name()), stages.of(own.name())));
+                processors.add(new TaskInput.Processor(own.name(), taskProgress.clock().of(own.name()), environment.order().sequencer().gate(stages.of(source.name()), stages.of(own.name()))));
             }
         }
         return new TaskInput(source, contextOf(source), format, policy, meter, processors);
@@ -302,6 +302,11 @@ public final class TaskBuilder {
         if (!(node.operator() instanceof OperatorFactory factory)) {
             throw new TopologyException("processor " + node.name() + " has no operator");
         }
+        if (stores != null && order.isOrdered(part.id())) {
+            node.stores().stream()
+                    .filter(name -> part.stores().stream().anyMatch(spec -> spec.name().equals(name)))
+                    .forEach(name -> stores.store(name).setClock(taskProgress.clock().of(node.name())::timeOf));
+        }
         return meter.of(node.name()).call(() -> factory.create(new Context(node, stores)));
     }
 
@@ -329,9 +334,8 @@ public final class TaskBuilder {
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
         TopicSink operator = new TopicSink(sink, topicInLog(topic), target, format, policy, partition);
         if (order.hasPositions(topic)) {
-            operator.setPositions(
-                    environment.order().sequencer(),
-                    topology.isRepartition(topic) ? PositionHeader.NO_WRITER : order.writer(part.id(), partition));
+            operator.setPositions(environment.order().sequencer(), taskProgress.clock().of(sink.name()),
+                    topology.isRepartition(topic) ? PositionHeader.NO_WRITER : order.part(part.id()).writer(partition));
         }
         return operator;
     }
@@ -346,8 +350,8 @@ public final class TaskBuilder {
                                 .outputs()
                                 .topic(
                                         inLog,
-                                        order.writer(part.id(), partition),
-                                        environment.order().sequencer().child()))
+                                        order.part(part.id()).writer(partition),
+                                        environment.order().sequencer().stamp()))
                 : environment.outputs().topic(inLog);
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
@@ -49,7 +50,7 @@ public final class TaskInput {
     private final Punctuations punctuations;
     private final RecordFormat format;
     private final @Nullable RowTimestampExtractor extractor;
-    private final @Nullable Watermarks watermarks;
+
     private final FailurePolicy policy;
     private final TaskMeter taskMeter;
     private final OperatorMeter meter;
@@ -71,8 +72,13 @@ public final class TaskInput {
 
     private long partitionTimeMs = TaskProgress.NONE;
 
-    /** The gates before the processors of a task with asynchronous calls. Its stream time passes them with the records. */
-    private final Map<String, Sequencer.Gate> processors;
+    private final EventClock clock;
+
+    /** Empty if all processors have the stream time of the task. */
+    private final List<Processor> processors;
+
+    /** A processor whose stream time waits for asynchronous calls or held records. */
+    record Processor(String node, EventClock clock, Sequencer.Gate gate) {}
 
     TaskInput(
             SourceNode node,
@@ -80,7 +86,8 @@ public final class TaskInput {
             RecordFormat format,
             FailurePolicy policy,
             TaskMeter taskMeter,
-            Map<String, Sequencer.Gate> processors) {
+            List<Processor> processors) {
+ this.clock = source.clock();
         this.processors = processors;
         this.taskMeter = taskMeter;
         this.meter = taskMeter.of(node.name());
@@ -91,16 +98,12 @@ public final class TaskInput {
         this.punctuations = source.punctuations();
         this.format = format;
         this.extractor = node.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null;
-        this.watermarks = node.watermarks();
+        
         this.policy = policy;
         this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
     }
 
-    /** Returns the watermarks of the source, or null if it has none. */
-    @Nullable
-    Watermarks watermarks() {
-        return watermarks;
-    }
+
 
     /** Returns the largest timestamp of the records so far, or {@link TaskProgress#NONE}. */
     long partitionTimeMs() {
@@ -252,7 +255,7 @@ public final class TaskInput {
             punctuations.runByStreamTime(progress.streamTimeMs());
         } else {
             processors.forEach(
-                    (node, gate) -> gate.run(() -> punctuations.runByStreamTime(node, progress.streamTimeMs(node))));
+                    each -> each.gate.run(() -> punctuations.runByStreamTime(each.node, progress.streamTimeMs(each.node))));
         }
     }
 
@@ -267,10 +270,10 @@ public final class TaskInput {
             reject(cause);
         } else {
             partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
-            if (!processors.isEmpty() && !progress.usesWatermarks()) {
+            if (!processors.isEmpty()) {
                 advanceProcessors(row.timestampMs());
             }
-            progress.advanceStreamTime(row.timestampMs());
+            progress.advanceStreamTime(clock.timeOf(row.timestampMs()));
             output.forward(row);
             return true;
         }
@@ -278,10 +281,10 @@ public final class TaskInput {
     }
 
     private void advanceProcessors(long timestampMs) {
-        processors.forEach((node, gate) -> {
-            progress.setStreamTime(node, progress.streamTimeMs(node));
-            gate.run(() -> progress.setStreamTime(node, Math.max(progress.streamTimeMs(node), timestampMs)));
-        });
+        for (Processor each : processors) {
+            progress.setStreamTime(each.node, progress.streamTimeMs(each.node));
+            each.gate.run(() -> progress.setStreamTime(each.node, each.clock.after(progress.streamTimeMs(each.node), timestampMs)));
+        }
     }
 
     private void reject(Exception cause) {

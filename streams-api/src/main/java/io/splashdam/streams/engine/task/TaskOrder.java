@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import java.util.function.LongPredicate;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Sequencer;
 
@@ -7,10 +8,11 @@ import io.splashdam.streams.engine.time.Sequencer;
  * Says how a task keeps the order of its pipeline.
  *
  * @param sequencer is shared by all tasks that exchange records in memory
+ * @param isFuture returns true for a timestamp that must not advance the time
  */
-public record TaskOrder(OrderPlan plan, Sequencer sequencer) {
+public record TaskOrder(OrderPlan plan, Sequencer sequencer, LongPredicate isFuture) {
     /** Returns the order of a task that takes its records as they come. */
     public static TaskOrder none() {
-        return new TaskOrder(OrderPlan.ARRIVAL, new Sequencer());
+        return new TaskOrder(OrderPlan.ARRIVAL, new Sequencer(), any -> false);
     }
 }

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.time.WatermarkInput;
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
@@ -52,6 +54,8 @@ final class TopicSink implements Operator {
     /** Null if the records need no positions. */
     private @Nullable Sequencer sequencer;
 
+    private @Nullable EventClock clock;
+
     private long writerInHeader = PositionHeader.NO_WRITER;
     private final ByteSink header = new ByteSink(0);
 
@@ -82,7 +86,8 @@ final class TopicSink implements Operator {
     }
 
     /** Gives each record a position. It is written as a header, unless the writer is {@link PositionHeader#NO_WRITER}. */
-    void setPositions(Sequencer positions, long writer) {
+    void setPositions(Sequencer positions, EventClock ofSink, long writer) {
+ clock = ofSink;
         sequencer = positions;
         writerInHeader = writer;
     }
@@ -108,11 +113,16 @@ final class TopicSink implements Operator {
     }
 
     private void advancePosition() {
-        if (sequencer != null) {
-            Position position = sequencer.nextChild();
-            if (writerInHeader != PositionHeader.NO_WRITER) {
-                out.setHeaders(PositionHeader.add(out.headers(), writerInHeader, position, header));
-            }
+        if (sequencer == null || clock == null) {
+            return;
+        }
+        sequencer.nextChild();
+        if (writerInHeader == PositionHeader.NO_WRITER) {
+            sequencer.stamp().setTimes(clock.watermarkMs(), clock.heldMs());
+        } else {
+            // The reader of a user's topic has its own watermarks, if any.
+            sequencer.stamp().setTimes(WatermarkInput.NONE, clock.heldMs());
+            out.setHeaders(PositionHeader.add(out.headers(), writerInHeader, sequencer.stamp(), header));
         }
     }
 

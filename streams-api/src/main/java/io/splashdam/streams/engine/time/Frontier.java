@@ -18,32 +18,7 @@ public final class Frontier {
     private final Deque<Pending> pending = new ArrayDeque<>();
     private Promise promise = Promise.NONE;
 
-    /**
-     * Says which records need not wait for a writer.
-     *
-     * @param position records of {@code round} and earlier rounds need not wait up to this position
-     * @param completedRound records of this round and earlier ones need not wait at all, because the writer has
-     *     processed all that its sources held then
-     */
-    public record Promise(long round, Position position, long completedRound) {
-        public static final Promise NONE = new Promise(0, Position.FIRST, 0);
 
-        /** Returns the promise of producers outside of the pipeline, which hold nothing back. */
-        public static Promise ofProducers(long round) {
-            return new Promise(round, Position.LAST, round);
-        }
-
-        /** Returns what both writers promise. The promises must be of the same round. */
-        Promise and(Promise other) {
-            return new Promise(
-                    round, Position.min(position, other.position), Math.min(completedRound, other.completedRound));
-        }
-
-        /** Returns the promise for a reader that derives its own positions. */
-        public Promise withoutPosition() {
-            return new Promise(round, completedRound == round ? Position.LAST : Position.FIRST, completedRound);
-        }
-    }
 
     private record Pending(long endOffset, Promise promise) {}
 
@@ -63,9 +38,5 @@ public final class Frontier {
         return promise;
     }
 
-    /** Implements {@link Merge.Input#frontier} for an input that has no records before an offset. */
-    public Position at(long offset, long round) {
-        Promise kept = at(offset);
-        return round <= kept.completedRound ? Position.LAST : round <= kept.round ? kept.position : Position.FIRST;
-    }
+
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
@@ -29,7 +30,7 @@ final class Observers {
                         part.subTopology().nodes().forEach(node -> nodes.put(new Node(part, node.name()), node)));
         this.ordered = PipelineGraph.reach(
                 nodes.keySet().stream().filter(this::observes).toList(),
-                node -> Stream.concat(before(node), sharingStores(node)));
+                node -> Stream.of(before(node), sharingStores(node), clockSources(node)).flatMap(each -> each));
     }
 
     boolean needsOrder(Part part, String node) {
@@ -37,10 +38,13 @@ final class Observers {
     }
 
     private boolean observes(Node node) {
+        if (endsRepartitionedStream(node)) {
+            return true;
+        }
         if (!(nodes.get(node) instanceof ProcessorNode processor)) {
             return false;
         }
-        if (processor.stores().isEmpty()) {
+        if (processor.stores().isEmpty() && !processor.operator().isTableSource()) {
             return processor.operator().isCustom();
         }
         boolean hasTime = node.part.subTopology().stores().stream()
@@ -49,10 +53,22 @@ final class Observers {
                         || store.shape().isExpiring());
         return hasTime
                 || switch (processor.operator().orderUse()) {
-                    case NONE, CONVERGES -> false;
+                    case DELAYS, CONVERGES -> false;
                     case COUNTS -> receivesUpdates(node);
                     case OBSERVES -> !(processor.operator().isTableSource() && hasOneSequence(node));
                 };
+    }
+
+    /** Behind a repartitioning, one task has all records of a key, so a consumer or {@code foreach} can see their order. */
+    private boolean endsRepartitionedStream(Node node) {
+        Application application = node.part.application();
+        boolean isLast = nodes.get(node) instanceof SinkNode sink
+                ? !application.topology().isRepartition(sink.topic())
+                : node.part.subTopology().childrenOf(node.name).isEmpty();
+        return isLast
+                && !receivesUpdates(node)
+                && !(nodes.get(node) instanceof ProcessorNode processor && !processor.stores().isEmpty())
+                && node.part.inputs().stream().anyMatch(application::isRepartition);
     }
 
     /** How many updates a table has depends on caches and on order. */
@@ -60,7 +76,7 @@ final class Observers {
         return PipelineGraph.reach(before(node).toList(), this::before).stream()
                 .anyMatch(each -> nodes.get(each) instanceof ProcessorNode processor
                         && !processor.stores().isEmpty()
-                        && processor.operator().orderUse() != OrderUse.NONE);
+                        && processor.operator().orderUse() != OrderUse.DELAYS);
     }
 
     /** Returns true if the rows of a table come from one partition of the input, or end with the same values in any order. */
@@ -92,6 +108,15 @@ final class Observers {
                                 part.application().logTopic(sink.topic()).equals(topic))
                         .map(SinkNode::name)
                         .map(name -> new Node(part, name)));
+    }
+
+    /** All sources of a task advance its watermark, and the stream time of its processors. */
+    private Stream<Node> clockSources(Node node) {
+        boolean seesTaskTime = nodes.get(node) instanceof ProcessorNode processor
+                && (processor.operator().isCustom() || graph.watermarkBoundMs(node.part) >= 0);
+        return seesTaskTime
+                ? node.part.subTopology().sources().stream().map(source -> new Node(node.part, source.name()))
+                : Stream.empty();
     }
 
     private Stream<Node> sharingStores(Node node) {

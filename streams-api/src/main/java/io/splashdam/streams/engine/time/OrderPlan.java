@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
+import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -29,6 +31,7 @@ public final class OrderPlan {
     private final Map<String, List<Part>> awaitedWriters = new HashMap<>();
     private final Set<Integer> ordered = new HashSet<>();
     private final Set<Integer> sequenced = new HashSet<>();
+    private final Set<Integer> timed = new HashSet<>();
     private final Set<String> withPositions = new HashSet<>();
     private final Set<String> deliveredAtOnce = new HashSet<>();
 
@@ -68,19 +71,22 @@ public final class OrderPlan {
         }
     }
 
+    /** Returns the plan of an application that is not part of a pipeline. */
+    public static OrderPlan alone(String applicationId, boolean isLocal, ProcessorTopology topology) {
+        return new OrderPlan(applicationId, isLocal, List.of(new Application(applicationId, topology)));
+    }
+
     private void findAwaitedWriters(Part reader, boolean isLocal) {
         Application own = reader.application();
         for (SourceNode source : reader.subTopology().sources()) {
             for (String topic : source.topics()) {
-                boolean isRepartition = own.topology().isRepartition(topic);
+                boolean isTogether = isLocal && !own.topology().isRepartition(topic);
                 // The exchange of another application is unknown, so it may be local.
-                if (needsPositions(reader, source, topic)
-                        && !graph.writers(own.logTopic(topic)).isEmpty()
-                        && !graph.leadsBack(
-                                own.logTopic(topic),
-                                reader,
-                                part -> !part.application().equals(own) || (isLocal && !isRepartition))) {
-                    awaitedWriters.put(topic, graph.writers(own.logTopic(topic)));
+                List<Part> writers = needsPositions(reader, source, topic)
+                        ? graph.awaitable(own.logTopic(topic), reader, part -> isTogether || !part.application().equals(own))
+                        : List.of();
+                if (!writers.isEmpty()) {
+                    awaitedWriters.put(topic, writers);
                 }
             }
         }
@@ -123,9 +129,14 @@ public final class OrderPlan {
         boolean isSequenced = !calls.calls().isEmpty()
                 || written.getOrDefault(false, Set.of()).stream().anyMatch(withPositions::contains);
         withPositions.removeAll(exchanges);
+        boolean isTimed = together.stream().flatMap(part -> graph.upstream(part).stream()).anyMatch(this::limitsTime)
+                && !orderedNodes.isEmpty();
         // A single exchange keeps the order in batches too, which read their keys ahead.
-        if (isSequenced || exchanges.size() > 1) {
-            exchanges.stream().filter(awaitedWriters::containsKey).forEach(deliveredAtOnce::add);
+        if (isSequenced || isTimed || exchanges.size() > 1) {
+            exchanges.stream()
+                    .filter(awaitedWriters::containsKey)
+                    .filter(topic -> awaitedWriters(topic).stream().noneMatch(graph::isInCycle))
+                    .forEach(deliveredAtOnce::add);
         }
         for (SubTopology part : all) {
             stages.put(part.id(), calls);
@@ -135,7 +146,19 @@ public final class OrderPlan {
             if (isSequenced) {
                 sequenced.add(part.id());
             }
+            if (isTimed) {
+                timed.add(part.id());
+            }
         }
+    }
+
+    /** Returns true if a part has watermarks, or a delay or retry whose records later operators wait for. */
+    private boolean limitsTime(Part part) {
+        return part.subTopology().sources().stream().anyMatch(source -> source.watermarks() != null)
+                || part.subTopology().nodes().stream()
+                        .anyMatch(node -> node instanceof ProcessorNode processor
+                                && processor.operator().orderUse() == OrderUse.DELAYS
+                                && observers.needsOrder(part, node.name()));
     }
 
     public PipelineGraph graph() {
@@ -155,6 +178,25 @@ public final class OrderPlan {
     /** Returns true if these tasks need a {@link Sequencer}. */
     public boolean isSequenced(int subTopology) {
         return sequenced.contains(subTopology);
+    }
+
+    /** Returns true if the time of these tasks depends on watermarks or on held records. */
+    public boolean isTimed(int subTopology) {
+        return timed.contains(subTopology);
+    }
+
+    /** See {@link PipelineGraph#watermarkBoundMs}. */
+    public long watermarkBoundMs(int subTopology) {
+        return parts.containsKey(subTopology) ? graph.watermarkBoundMs(part(subTopology)) : -1;
+    }
+
+    /** Returns the sub-topologies whose records reach a repartition topic without another topic in between. */
+    public Set<Integer> before(String repartition) {
+        return parts.values().stream()
+                .filter(part -> part.subTopology().sinks().stream().anyMatch(sink -> sink.topic().equals(repartition)))
+                .flatMap(part -> graph.repartitionedInto(part).stream())
+                .map(part -> part.subTopology().id())
+                .collect(Collectors.toSet());
     }
 
     /** Returns true if a node, or one behind it, can observe the order and the number of its records. */
@@ -190,8 +232,7 @@ public final class OrderPlan {
         return deliveredAtOnce.contains(topic);
     }
 
-    /** See {@link Part#writer}. */
-    public long writer(int subTopology, int partition) {
-        return Objects.requireNonNull(parts.get(subTopology)).writer(partition);
+    public Part part(int subTopology) {
+        return Objects.requireNonNull(parts.get(subTopology));
     }
 }

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.kstream.Watermarks;
+import java.util.Comparator;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayDeque;
@@ -69,7 +71,7 @@ public final class PipelineGraph {
     }
 
     PipelineGraph(List<Application> applications) {
-        for (Application application : applications) {
+        for (Application application : applications.stream().sorted(Comparator.comparing(Application::id)).toList()) {
             for (SubTopology subTopology : application.topology().subTopologies()) {
                 Part part = new Part(application, subTopology);
                 parts.add(part);
@@ -122,6 +124,24 @@ public final class PipelineGraph {
                 .toList();
     }
 
+    /** Returns the greatest out-of-orderness of the watermarks that reach a part, or -1 if it uses stream time. */
+    long watermarkBoundMs(Part part) {
+        return repartitionedInto(part).stream()
+                .flatMap(each -> each.subTopology.sources().stream())
+                .flatMap(source -> Stream.ofNullable(source.watermarks()))
+                .mapToLong(Watermarks::outOfOrdernessMs)
+                .reduce(-1, Math::max);
+    }
+
+    /** Returns a part, and those whose records reach it through repartition topics only. */
+    Set<Part> repartitionedInto(Part part) {
+        return reach(
+                List.of(part),
+                each -> each.inputs().stream()
+                        .filter(each.application::isRepartition)
+                        .flatMap(topic -> writers(topic).stream()));
+    }
+
     /** Returns the parts that repartition topics connect with a part. With {@code exchange=local} they advance together. */
     Set<Part> connected(Part part) {
         return reach(List.of(part), this::neighbors);
@@ -133,15 +153,31 @@ public final class PipelineGraph {
                 .flatMap(topic -> Stream.concat(writers(topic).stream(), readers(topic).stream()));
     }
 
+    /** Returns true if the records of a part can come back to it. */
+    boolean isInCycle(Part part) {
+        return writersOf(part).anyMatch(writer -> upstream(writer).contains(part));
+    }
+
+    /** Returns the writers of a topic, or none if it closes a cycle. A cycle is cut before its first part. */
+    List<Part> writersBefore(String topic, Part reader) {
+        boolean closesCycle = writers(topic).stream()
+                .anyMatch(writer -> upstream(writer).contains(reader) && parts.indexOf(reader) <= parts.indexOf(writer));
+        return closesCycle ? List.of() : writers(topic);
+    }
+
     /**
-     * Returns true if the writers of a topic depend on its reader, which then cannot wait for them.
+     * Returns the writers of a topic for which its reader can wait, because they do not wait for that reader.
      *
      * @param isLocal returns true if a part may advance only together with those that are {@link #connected} with it
      */
-    boolean leadsBack(String topic, Part reader, Predicate<Part> isLocal) {
-        return reach(
-                        writers(topic),
-                        part -> Stream.concat(writersOf(part), isLocal.test(part) ? neighbors(part) : Stream.empty()))
-                .contains(reader);
+    List<Part> awaitable(String topic, Part reader, Predicate<Part> isLocal) {
+        List<Part> cycle = cycle(reader);
+        Function<Part, Stream<Part>> awaited = part -> Stream.concat(
+                cycle.contains(part)
+                        ? part.inputs().stream().flatMap(input -> writersBefore(input, part).stream())
+                        : writersOf(part),
+                isLocal.test(part) ? neighbors(part) : Stream.empty());
+        List<Part> before = writersBefore(topic, reader);
+        return reach(before, awaited).contains(reader) ? List.of() : before;
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Writes and reads the last header of a record in a topic of the user that a later part of the pipeline reads.
  *
  * <pre>
- *   splashdam.position   version:1  writer  number*      zig-zag varints
+ *   splashdam.position   version:1  writer  number*      zig-zag varints; the numbers of a {@link Stamp}
  * </pre>
  */
 public final class PositionHeader {
@@ -27,12 +27,12 @@ public final class PositionHeader {
     private PositionHeader() {}
 
     /** Returns the headers with that of a position. */
-    public static List<Header> add(List<Header> headers, long writer, Position position, ByteSink buffer) {
+    public static List<Header> add(List<Header> headers, long writer, Stamp stamp, ByteSink buffer) {
         buffer.clear();
         buffer.writeByte(VERSION);
         buffer.writeVarlong(writer);
-        for (int i = 0; i < position.length(); i++) {
-            buffer.writeVarlong(position.number(i));
+        for (int i = 0; i < stamp.length(); i++) {
+            buffer.writeVarlong(stamp.number(i));
         }
         Header added = new RecordHeader(KEY, Arrays.copyOf(buffer.array(), buffer.size()));
         if (headers.isEmpty()) {
@@ -53,8 +53,8 @@ public final class PositionHeader {
                 : headers.stream().filter(header -> !KEY.equals(header.key())).toList();
     }
 
-    /** Reads the position of a record, and returns its writer. Returns {@link #NO_WRITER} if it has no valid header. */
-    public static long read(List<Header> headers, Position into) {
+    /** Reads the stamp of a record, and returns its writer. Returns {@link #NO_WRITER} if it has no valid header. */
+    public static long read(List<Header> headers, Stamp into) {
         Header header = find(headers);
         byte[] value = header == null ? null : header.value();
         if (value == null || value.length == 0 || value[0] != VERSION) {
@@ -63,9 +63,10 @@ public final class PositionHeader {
         try {
             ByteBuffer bytes = ByteBuffer.wrap(value).position(1);
             long writer = Varlongs.read(bytes);
-            into.clear();
+            into.setTimes(Varlongs.read(bytes), Stamp.decodeHeld(Varlongs.read(bytes)));
+            into.position().clear();
             while (bytes.hasRemaining()) {
-                into.append(Varlongs.read(bytes));
+                into.position().append(Varlongs.read(bytes));
             }
             return writer;
         } catch (BufferUnderflowException e) {

@@ -23,12 +23,15 @@ public final class Sequencer {
 
     private final Position current = new Position();
     private final Position child = new Position();
+    private final Stamp stamp = new Stamp(child);
     private long children;
 
     /** The queue with the index {@code i} leads from stage {@code i} to the next one. */
     private final List<Deque<Ticket>> queues = new ArrayList<>();
 
     private int waiting;
+    private boolean isReleasing;
+    private Runnable afterRelease = () -> {};
 
     /** The place of a record in a queue. */
     public static final class Ticket {
@@ -94,14 +97,14 @@ public final class Sequencer {
         children = 0;
     }
 
-    /** Advances {@link #child} to the next record that is derived from the current one, and returns it. */
+    /** Advances {@link #stamp} to the next record that is derived from the current one, and returns it. */
     public Position nextChild() {
         return child.set(current).append(children++);
     }
 
-    /** Returns the position of the last derived record. It is always the same object. */
-    public Position child() {
-        return child;
+    /** Returns the stamp with the position of the last derived record. It is always the same object. */
+    public Stamp stamp() {
+        return stamp;
     }
 
     /** Returns a position that is not after any later result. No record may be waiting. */
@@ -130,13 +133,33 @@ public final class Sequencer {
                 if (areEmpty(i + 1, first.stage)) {
                     waiting--;
                     begin(first.position);
-                    first.action.run();
+                    run(first.action);
                 } else {
                     queues.get(i + 1).add(first);
                 }
             }
         }
         return hasReleased;
+    }
+
+    private void run(Runnable action) {
+        isReleasing = true;
+        try {
+            action.run();
+            afterRelease.run();
+        } finally {
+            isReleasing = false;
+        }
+    }
+
+    /** Sets what is done after each record that has waited. */
+    public void afterRelease(Runnable action) {
+        afterRelease = action;
+    }
+
+    /** Returns true if all records so far have passed all operators. */
+    boolean isSettled() {
+        return waiting == 0 && !isReleasing;
     }
 
     private boolean areEmpty(int from, int to) {

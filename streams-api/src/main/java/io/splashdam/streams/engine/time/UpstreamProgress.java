@@ -1,16 +1,14 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.time.Frontier.Promise;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
-import java.util.Arrays;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Derives the frontiers of writers from what they have committed. A writer sends no messages for that, and one that has
@@ -28,20 +26,19 @@ import java.util.stream.Collectors;
  */
 public final class UpstreamProgress {
     private final PipelineGraph graph;
-    private final Set<Part> parts;
-    private final ToIntFunction<Part> taskCount;
+    private final Map<Part, Integer> taskCounts;
 
     /** For each input of an upstream task, what its writers have promised. */
     private final Map<Input, Frontier> frontiers = new HashMap<>();
 
-    private final Map<Part, Promise[]> promises = new HashMap<>();
+    private final Map<Part, List<Task>> tasks = new HashMap<>();
     private Round round = new Round(0, Map.of(), Map.of());
 
     /** A partition that an application reads. */
     public record Input(String applicationId, TopicPartition partition) {}
 
-    /** A committed offset, and the position that its task had reached. */
-    public record Committed(long offset, Position frontier) {}
+    /** A committed offset and its metadata. */
+    public record Committed(long offset, MergeState state) {}
 
     /**
      * What the log has answered. The ends must have been read after the commits, so that they include all results of
@@ -51,81 +48,116 @@ public final class UpstreamProgress {
      */
     public record Round(long number, Map<Input, Committed> commits, Map<TopicPartition, Long> ends) {}
 
-    public UpstreamProgress(PipelineGraph graph, Collection<Part> writers, ToIntFunction<Part> taskCount) {
-        this.graph = graph;
-        this.taskCount = taskCount;
-        this.parts =
-                writers.stream().flatMap(part -> graph.upstream(part).stream()).collect(Collectors.toSet());
+    /** @param promise its time has only the holds before the task */
+    private record Task(Promise promise, Map<Long, WriterTime> times) {
+        WriterTime time(String topic) {
+            return times.getOrDefault(WriterTime.key(topic), WriterTime.UNKNOWN);
+        }
     }
 
-    /** Returns the topics whose commits and ends a round needs, by the id of the application that reads them. */
-    public Map<String, Set<String>> topics() {
-        return parts.stream()
+    /** @param taskCounts the numbers of tasks of {@link OrderPlan#upstream} */
+    public UpstreamProgress(PipelineGraph graph, Map<Part, Integer> taskCounts) {
+        this.graph = graph;
+        this.taskCounts = taskCounts;
+    }
+
+    /** Returns the topics whose commits and ends a round needs for some readers, by the application that reads them. */
+    public Map<String, Set<String>> topics(Stream<Part> writers) {
+        return writers.flatMap(part -> graph.upstream(part).stream())
                 .collect(Collectors.groupingBy(
                         part -> part.application().id(),
                         Collectors.flatMapping(part -> part.inputs().stream(), Collectors.toSet())));
     }
 
-    /** Returns the promises of all upstream tasks, by {@link Part#writer}. */
-    public Map<Long, Promise> advance(Round next) {
+    /** Sets the round from which {@link #promises} are derived. */
+    public void advance(Round next) {
         round = next;
-        promises.clear();
-        Map<Long, Promise> byWriter = new HashMap<>();
-        for (Part part : parts) {
-            Promise[] ofTasks = ofTasks(part);
-            for (int partition = 0; partition < ofTasks.length; partition++) {
-                byWriter.put(part.writer(partition), ofTasks[partition]);
-            }
-        }
-        return byWriter;
+        tasks.clear();
     }
 
-    private Promise[] ofTasks(Part part) {
-        Promise[] known = promises.get(part);
+    /** Returns what the tasks that write a topic promise its reader, by {@link Part#writer}. The name is that in the log. */
+    public Map<Long, Promise> promises(String topic, Part reader) {
+        Map<Long, Promise> promises = new HashMap<>();
+        for (Part writer : graph.writersBefore(topic, reader)) {
+            List<Part> cycle = graph.cycle(writer);
+            // Each task of a cycle may get records from all others.
+            Promise ofCycle = all(cycle.stream()
+                    .filter(any -> graph.isInCycle(writer) && !cycle.contains(reader))
+                    .flatMap(member -> tasksOf(member).stream().map(Task::promise)));
+            // Behind an exchange in memory, a task has no offsets. The tasks before it commit its holds.
+            long heldMs = graph.upstream(writer).stream()
+                    .filter(part -> part.application().equals(writer.application()))
+                    .flatMap(part -> inputsOf(part).stream())
+                    .mapToLong(input -> committed(input)
+                            .state
+                            .times()
+                            .getOrDefault(WriterTime.key(topic), WriterTime.UNKNOWN)
+                            .heldMs())
+                    .reduce(HeldTimes.NOTHING, Math::min);
+            List<Task> ofWriter = tasksOf(writer);
+            for (int number = 0; number < ofWriter.size(); number++) {
+                Promise own = ofWriter.get(number).promise.and(ofCycle);
+                WriterTime time = ofWriter.get(number).time(topic);
+                time = new WriterTime(
+                        time.watermarkMs(),
+                        time.isIdle() && own.isComplete(),
+                        Math.min(heldMs, own.time().heldMs()));
+                promises.put(
+                        writer.writer(number), new Promise(round.number, own.position(), own.completedRound(), time));
+            }
+        }
+        return promises;
+    }
+
+    private Promise all(Stream<Promise> promises) {
+        return promises.reduce(Promise.ofProducers(round.number), Promise::and);
+    }
+
+    private List<Input> inputsOf(Part part) {
+        List<Input> inputs = new ArrayList<>();
+        for (String topic : part.inputs()) {
+            for (int number = 0; number < taskCounts.getOrDefault(part, 0); number++) {
+                inputs.add(new Input(part.application().id(), new TopicPartition(topic, number)));
+            }
+        }
+        return inputs;
+    }
+
+    private Committed committed(Input input) {
+        return round.commits.getOrDefault(input, new Committed(0, MergeState.NONE));
+    }
+
+    private List<Task> tasksOf(Part part) {
+        List<Task> known = tasks.get(part);
         if (known != null) {
             return known;
         }
-        List<Part> cycle = graph.cycle(part);
-        Map<Part, Promise[]> found = new HashMap<>();
-        cycle.forEach(member -> found.put(member, ofInputs(member, cycle)));
-        if (cycle.size() > 1 || part.inputs().stream().anyMatch(part.outputs()::contains)) {
-            // Each task of a cycle may get records from all others.
-            Promise common = all(found.values());
-            found.values().forEach(ofTasks -> Arrays.fill(ofTasks, common));
-        }
-        promises.putAll(found);
-        return ofTasks(part);
-    }
-
-    private Promise all(Collection<Promise[]> ofParts) {
-        return ofParts.stream().flatMap(Arrays::stream).reduce(Promise.ofProducers(round.number), Promise::and);
-    }
-
-    private Promise[] ofInputs(Part part, List<Part> cycle) {
-        Promise[] ofTasks = new Promise[taskCount.applyAsInt(part)];
-        Position[] committed = new Position[ofTasks.length];
-        Arrays.fill(ofTasks, Promise.ofProducers(round.number));
-        Arrays.fill(committed, Position.FIRST);
+        Map<String, Promise> ofWriters = new HashMap<>();
         for (String topic : part.inputs()) {
-            Promise ofWriters = all(graph.writers(topic).stream()
-                    .filter(writer -> !cycle.contains(writer))
-                    .map(this::ofTasks)
-                    .toList());
-            ofWriters = part.extractsTimestamps(topic) ? ofWriters.withoutPosition() : ofWriters;
-            for (int number = 0; number < ofTasks.length; number++) {
-                Input input = new Input(part.application().id(), new TopicPartition(topic, number));
-                Committed commit = round.commits.getOrDefault(input, new Committed(0, Position.FIRST));
-                ofTasks[number] = ofTasks[number].and(ofInput(input, commit.offset, ofWriters));
-                committed[number] = Position.max(committed[number], commit.frontier);
-            }
+            Promise common = all(promises(topic, part).values().stream());
+            ofWriters.put(topic, part.extractsTimestamps(topic) ? common.withoutPosition() : common);
         }
-        Arrays.setAll(
-                ofTasks,
-                number -> new Promise(
-                        round.number,
-                        Position.max(ofTasks[number].position(), committed[number]),
-                        ofTasks[number].completedRound()));
-        return ofTasks;
+        List<Task> found = new ArrayList<>();
+        for (int number = 0; number < taskCounts.getOrDefault(part, 0); number++) {
+            found.add(task(part, number, ofWriters));
+        }
+        tasks.put(part, found);
+        return found;
+    }
+
+    private Task task(Part part, int number, Map<String, Promise> ofWriters) {
+        Promise promise = Promise.ofProducers(round.number);
+        Position position = Position.FIRST;
+        Map<Long, WriterTime> times = new HashMap<>();
+        for (Map.Entry<String, Promise> each : ofWriters.entrySet()) {
+            Input input = new Input(part.application().id(), new TopicPartition(each.getKey(), number));
+            Committed commit = committed(input);
+            promise = promise.and(ofInput(input, commit.offset, each.getValue()));
+            position = Position.max(position, commit.state.frontier());
+            commit.state.times().forEach((topic, time) -> times.merge(topic, time, WriterTime::and));
+        }
+        position = Position.max(position, promise.position());
+        return new Task(new Promise(round.number, position, promise.completedRound(), promise.time()), times);
     }
 
     /** Returns what is known about the records of a partition from its committed offset on. */
@@ -133,8 +165,10 @@ public final class UpstreamProgress {
         Frontier frontier = frontiers.computeIfAbsent(input, any -> new Frontier());
         frontier.add(round.ends.getOrDefault(input.partition, 0L), ofWriters);
         Promise reached = frontier.at(offset);
-        return reached.round() == round.number
-                ? reached
-                : new Promise(round.number, Position.FIRST, reached.completedRound());
+        return new Promise(
+                round.number,
+                reached.frontier(round.number),
+                reached.completedRound(),
+                reached.time().and(ofWriters.time()));
     }
 }

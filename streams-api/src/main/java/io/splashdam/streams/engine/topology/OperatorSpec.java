@@ -13,8 +13,8 @@ public interface OperatorSpec {
         COUNTS,
         /** It keeps a table whose final rows depend only on those of its input tables. */
         CONVERGES,
-        /** It passes each record on once. */
-        NONE
+        /** It only holds each record until the wall clock reaches its time, whatever its key is. */
+        DELAYS
     }
 
     default OrderUse orderUse() {
@@ -26,10 +26,7 @@ public interface OperatorSpec {
         return false;
     }
 
-    /** Returns true if the operator emits watermarks, so that the nodes after it use them instead of stream time. */
-    default boolean emitsWatermarks() {
-        return false;
-    }
+
 
     /** Returns true if the operator turns the records of its parent into a table. */
     default boolean isTableSource() {
@@ -41,10 +38,7 @@ public interface OperatorSpec {
         return false;
     }
 
-    /** Returns true if the stores of the operator, if it has any, require that a key always reaches the same task. */
-    default boolean keepsStateByKey() {
-        return !emitsWatermarks();
-    }
+
 
     /** Returns true for a processor of the application, which may use its stores and the time in any way. */
     default boolean isCustom() {

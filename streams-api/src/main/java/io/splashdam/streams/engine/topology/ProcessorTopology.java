@@ -62,10 +62,7 @@ public class ProcessorTopology {
         return new ProcessorTopology(graph().withStores(change));
     }
 
-    /** Returns a copy whose sub-topologies have further stores, which no node uses and {@link #storeNames} leaves out. */
-    public final ProcessorTopology withEngineStores(Function<SubTopology, List<StoreSpec>> added) {
-        return new ProcessorTopology(graph().withEngineStores(added));
-    }
+
 
     /** Returns a copy in which {@code rename} has replaced the names of the repartition topics. */
     public final ProcessorTopology withRepartitionNames(UnaryOperator<String> rename) {

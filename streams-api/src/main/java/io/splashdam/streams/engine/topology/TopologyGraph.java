@@ -151,21 +151,7 @@ public record TopologyGraph(
                 callSites);
     }
 
-    TopologyGraph withEngineStores(Function<SubTopology, List<StoreSpec>> added) {
-        List<SubTopology> parts = subTopologies.stream()
-                .map(part -> new SubTopology(
-                        part.id(),
-                        part.nodes(),
-                        Stream.concat(part.stores().stream(), added.apply(part).stream())
-                                .distinct()
-                                .toList()))
-                .toList();
-        Map<String, StoreSerdes> serdes = new HashMap<>(storeSerdes);
-        parts.forEach(part -> part.stores()
-                .forEach(store ->
-                        serdes.putIfAbsent(store.name(), new StoreSerdes(Serdes.ByteArray(), Serdes.ByteArray()))));
-        return new TopologyGraph(nodes, stores, serdes, repartitions, joined, parts, globals, connectors, callSites);
-    }
+
 
     List<Copartition> copartitions() {
         List<Copartition> found = new ArrayList<>();

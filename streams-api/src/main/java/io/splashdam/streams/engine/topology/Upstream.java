@@ -81,12 +81,14 @@ public final class Upstream {
     /**
      * Returns the sources with watermarks before each sub-topology whose time waits for records that other tasks hold until their
      * own time advances.
+     *
+     * @param isAwaited returns true for a topic whose readers wait for the records that its writers hold
      */
-    public List<Set<SourceNode>> sourcesThatMeetBehindHolders() {
+    public List<Set<SourceNode>> sourcesThatMeetBehindHolders(Predicate<String> isAwaited) {
         List<Set<SourceNode>> found = new ArrayList<>();
         Set<Integer> watermarked = WatermarkedSubTopologies.of(topology);
         for (SubTopology part : topology.subTopologies()) {
-            if (!watermarked.contains(part.id()) || !waitsForOtherTasks(part)) {
+            if (!watermarked.contains(part.id()) || !(waitsForOtherTasks(part) || holdsForOwnTopics(part, isAwaited))) {
                 continue;
             }
             List<SubTopology> before = WritersFirst.downstream(
@@ -114,6 +116,13 @@ public final class Upstream {
                                 node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_EVENT_TIME));
     }
 
+    private boolean holdsForOwnTopics(SubTopology part, Predicate<String> isAwaited) {
+        return of(part.sinks().stream()
+                        .filter(sink -> !topology.isRepartition(sink.topic()) && isAwaited.test(sink.topic()))
+                        .toList())
+                .anyMatch(node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_EVENT_TIME));
+    }
+
     /** Returns true if a node has windows or buffers that event time closes. */
     public boolean hasWindows(TopologyNode node) {
         return hasStore(
@@ -132,14 +141,7 @@ public final class Upstream {
         return delays(of(last, Upstream::feeds));
     }
 
-    /** Returns the names of the delays and retries whose records reach windows through a topic of the user. */
-    public List<String> delaysBeforeOwnTopics() {
-        List<TopologyNode> ownSinks = of(
-                        nodes.values().stream().filter(this::hasWindows).toList(), Upstream::feeds)
-                .filter(node -> node instanceof SinkNode sink && !topology.isRepartition(sink.topic()))
-                .toList();
-        return delays(of(ownSinks));
-    }
+
 
     private List<String> delays(Stream<TopologyNode> among) {
         return among.filter(node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_WALL_CLOCK))

@@ -13,9 +13,7 @@ public final class WatermarkedSubTopologies {
     public static Set<Integer> of(ProcessorTopology topology) {
         Set<Integer> found = new HashSet<>();
         for (SubTopology part : topology.subTopologies()) {
-            if (part.nodes().stream()
-                    .anyMatch(topologyNode -> topologyNode instanceof ProcessorNode processor
-                            && processor.operator().emitsWatermarks())) {
+            if (part.sources().stream().anyMatch(source -> source.watermarks() != null)) {
                 found.add(part.id());
             }
         }

@@ -153,7 +153,7 @@ class WatermarkDriverTest {
             a.pipeInput("k", "v", 100);
             a.pipeInput("k", "v", 107);
             assertThat(driver.createOutputTopic("out", STRING, STRING).readValuesToList())
-                    .containsExactly("record at -1", "punctuated at 95", "record at 95", "punctuated at 102");
+                    .containsExactly("punctuated at 95", "record at 95", "punctuated at 102", "record at 102");
         }
     }
 
@@ -175,12 +175,7 @@ class WatermarkDriverTest {
         }
     }
 
-    @Test
-    void nodeStandsInTheDescription() {
-        builder.stream("a", CONSUMED).to("out");
-        assertThat(builder.build().describe().toString())
-                .contains("Processor: KSTREAM-SOURCE-0000000000-watermarks" + " (stores: [watermarks-61])");
-    }
+
 
     @Test
     void tablesAreReadWithout() {

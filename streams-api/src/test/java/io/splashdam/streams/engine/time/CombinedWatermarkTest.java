@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,111 +13,85 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class CombinedWatermarkTest {
-    private static final Predicate<String> TO_END = name -> true;
-    private static final Predicate<String> NOT_TO_END = name -> false;
     private static final Watermarks BOUND_5 = Watermarks.outOfOrderness(Duration.ofMillis(5));
     private static final Watermarks IDLE_10 = BOUND_5.idleAfter(Duration.ofMillis(10));
 
-    private final CombinedWatermark inputs = new CombinedWatermark();
+    private final CombinedWatermark combined = new CombinedWatermark();
+    private final List<PartitionWatermark> partitions = new ArrayList<>();
+
+    private PartitionWatermark add(Watermarks config) {
+        PartitionWatermark partition = new PartitionWatermark(config, 0);
+        combined.add(partition);
+        partitions.add(partition);
+        return partition;
+    }
+
+    private long watermarkAt(long nowMs, boolean isAtEnd) {
+        partitions.forEach(partition -> partition.onWallClock(nowMs, () -> isAtEnd));
+        return combined.update().watermarkMs();
+    }
 
     @Test
     void isTheMinimumOfAllInputs() {
-        inputs.addSource("a", BOUND_5, 0);
-        inputs.addSource("b", BOUND_5, 0);
-        inputs.addTask("0_1");
-        inputs.onRecordsRead("a", 100, 0);
-        inputs.onRecordsRead("b", 50, 0);
-        inputs.combine(0, TO_END);
-        assertThat(inputs.watermarkMs()).as("nothing is known of the task").isEqualTo(CombinedWatermark.NONE);
-        inputs.onTaskWatermark("0_1", 70, false);
-        inputs.combine(0, TO_END);
-        assertThat(inputs.watermarkMs()).isEqualTo(45);
-        inputs.onRecordsRead("b", 200, 0);
-        inputs.combine(0, TO_END);
-        assertThat(inputs.watermarkMs()).isEqualTo(70);
+        add(BOUND_5).onRead(100, 0);
+        PartitionWatermark other = add(BOUND_5);
+        assertThat(watermarkAt(0, true)).isEqualTo(WatermarkInput.NONE);
+        other.onRead(50, 0);
+        assertThat(watermarkAt(0, true)).isEqualTo(45);
+        other.onRead(200, 0);
+        assertThat(watermarkAt(0, true)).isEqualTo(95);
     }
 
     @Test
     void idleInputIsIgnoredUntilItHasRecords() {
-        inputs.addSource("a", IDLE_10, 0);
-        inputs.addSource("b", IDLE_10, 0);
-        inputs.onRecordsRead("a", 100, 8);
-        inputs.combine(9, TO_END);
-        assertThat(inputs.watermarkMs()).isEqualTo(CombinedWatermark.NONE);
-        inputs.combine(10, TO_END);
-        assertThat(inputs.watermarkMs()).isEqualTo(95);
-        inputs.onRecordsRead("b", 40, 11);
-        inputs.onRecordsRead("a", 200, 11);
-        inputs.combine(11, TO_END);
-        assertThat(inputs.watermarkMs()).as("it never falls").isEqualTo(95);
-        inputs.onRecordsRead("b", 140, 12);
-        inputs.combine(12, TO_END);
-        assertThat(inputs.watermarkMs()).isEqualTo(135);
+        PartitionWatermark active = add(IDLE_10);
+        PartitionWatermark idle = add(IDLE_10);
+        active.onRead(100, 8);
+        assertThat(watermarkAt(9, true)).isEqualTo(WatermarkInput.NONE);
+        assertThat(watermarkAt(10, true)).isEqualTo(95);
+        active.onRead(200, 11);
+        idle.onRead(140, 11);
+        assertThat(watermarkAt(12, true)).isEqualTo(135);
     }
 
     @Test
     void slowInputIsNotIdle() {
-        inputs.addSource("a", IDLE_10, 0);
-        inputs.addSource("b", IDLE_10, 0);
-        inputs.onRecordsRead("a", 100, 0);
-        inputs.combine(1_000, NOT_TO_END);
-        assertThat(inputs.watermarkMs()).isEqualTo(CombinedWatermark.NONE);
+        add(IDLE_10).onRead(100, 0);
+        add(IDLE_10);
+        assertThat(watermarkAt(1_000, false)).isEqualTo(WatermarkInput.NONE);
     }
 
     @Test
     void isTheMaximumWhenAllAreIdle() {
-        inputs.addSource("a", IDLE_10, 0);
-        inputs.addSource("b", IDLE_10, 0);
-        inputs.onRecordsRead("a", 100, 0);
-        inputs.onRecordsRead("b", 50, 0);
-        inputs.combine(10, TO_END);
-        assertThat(inputs.isIdle()).isTrue();
-        assertThat(inputs.watermarkMs()).isEqualTo(95);
-        inputs.combine(1_000, TO_END);
-        assertThat(inputs.watermarkMs()).isEqualTo(95);
+        add(IDLE_10).onRead(100, 0);
+        add(IDLE_10).onRead(50, 0);
+        assertThat(watermarkAt(10, true)).isEqualTo(95);
+        assertThat(combined.isIdle()).isTrue();
+        assertThat(watermarkAt(1_000, true)).isEqualTo(95);
     }
 
     @Test
     void followsTheWallClockWhenAllAreIdle() {
-        inputs.addSource("a", IDLE_10.thenByWallClock(), 0);
-        inputs.onRecordsRead("a", 100, 2);
-        inputs.combine(11, TO_END);
-        assertThat(inputs.watermarkMs()).isEqualTo(95);
-        inputs.combine(12, TO_END);
-        assertThat(inputs.watermarkMs()).isEqualTo(105);
-        inputs.combine(500, TO_END);
-        assertThat(inputs.watermarkMs()).isEqualTo(593);
-    }
-
-    @Test
-    void includesRestoredTimestamps() {
-        inputs.addSource("a", BOUND_5, 0);
-        inputs.restore("a", 300);
-        inputs.combine(0, TO_END);
-        assertThat(inputs.watermarkMs()).isEqualTo(295);
+        add(IDLE_10.thenByWallClock()).onRead(100, 2);
+        assertThat(watermarkAt(11, true)).isEqualTo(95);
+        assertThat(watermarkAt(12, true)).isEqualTo(105);
+        assertThat(watermarkAt(500, true)).isEqualTo(593);
     }
 
     @Test
     void neverFallsAndNeverPassesARecordThatKeepsItsBound() {
-        for (long seed = 0; seed < 500; seed++) {
-            Random random = new Random(seed);
-            CombinedWatermark some = new CombinedWatermark();
-            long[] latest = new long[1 + random.nextInt(4)];
-            for (int i = 0; i < latest.length; i++) {
-                some.addSource("p" + i, BOUND_5, 0);
-                latest[i] = random.nextInt(100);
-            }
-            long before = CombinedWatermark.NONE;
-            for (int step = 0; step < 200; step++) {
-                int i = random.nextInt(latest.length);
-                long timestampMs = Math.max(0, latest[i] - random.nextInt(6));
-                assertThat(timestampMs).as("seed %d", seed).isGreaterThanOrEqualTo(some.watermarkMs());
-                some.onRecordsRead("p" + i, timestampMs, step);
-                some.combine(step, TO_END);
-                assertThat(some.watermarkMs()).as("seed %d", seed).isGreaterThanOrEqualTo(before);
-                before = some.watermarkMs();
-                latest[i] += random.nextInt(20);
-            }
+        Random random = new Random(0);
+        long[] latest = random.longs(4, 0, 100).toArray();
+        Arrays.stream(latest).forEach(any -> add(BOUND_5));
+        long before = WatermarkInput.NONE;
+        for (int step = 0; step < 10_000; step++) {
+            int i = random.nextInt(latest.length);
+            long timestampMs = Math.max(0, latest[i] - random.nextInt(6));
+            assertThat(timestampMs).isGreaterThanOrEqualTo(before);
+            partitions.get(i).onRead(timestampMs, step);
+            assertThat(watermarkAt(step, true)).isGreaterThanOrEqualTo(before);
+            before = combined.watermarkMs();
+            latest[i] += random.nextInt(20);
         }
     }
 

@@ -63,7 +63,7 @@ public final class GraceBuffer implements Operator {
         this.keySerde = context.keyCodec(held.store(), held.keySerde());
         this.valueSerde = context.valueCodec(held.store(), held.valueSerde());
         this.graceMs = held.graceMs();
-        context.progress().declareHeld(name, this::oldestHeldMs);
+        context.clock().declareHeld( this::oldestHeldMs);
     }
 
     /**

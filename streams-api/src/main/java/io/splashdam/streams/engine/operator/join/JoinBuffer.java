@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.Field;
@@ -24,6 +25,7 @@ public final class JoinBuffer implements Operator {
     private final Output output;
     private final RawWindowStore store;
     private final TaskProgress taskProgress;
+    private final EventClock clock;
     private final LateRecords late;
     private final long retentionMs;
     private final Codec<?> keySerde;
@@ -46,6 +48,7 @@ public final class JoinBuffer implements Operator {
         this.output = context.output();
         this.store = new RawWindowStore(context.store(side.store()));
         this.taskProgress = context.progress();
+        this.clock = context.clock();
         this.late = LateRecords.of(context, isLateKept);
         this.retentionMs = context.store(side.store()).spec().shape().retentionMs();
         if (taskProgress.usesWatermarks()) {
@@ -75,7 +78,7 @@ public final class JoinBuffer implements Operator {
         if (!in.value().isNull()) {
             put(in);
         } else if (!taskProgress.usesWatermarks()) {
-            store.advance(in.timestampMs());
+            store.advance(clock.timeOf(in.timestampMs()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class SelfJoin implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
+    private final EventClock clock;
     private final Drops drops;
     private final RawWindowStore store;
     private final JoinWindows windows;
@@ -39,6 +41,7 @@ public final class SelfJoin implements Operator {
             OperatorContext context, JoinBuffer.Side side, JoinWindows windows, StreamStreamJoin.Joiner joiner) {
         this.output = context.output();
         this.taskProgress = context.progress();
+        this.clock = context.clock();
         this.drops = context.drops();
         this.store = new RawWindowStore(context.store(side.store()));
         this.windows = windows;
@@ -66,7 +69,7 @@ public final class SelfJoin implements Operator {
     private void join(Row in) {
         long timestampMs = in.timestampMs();
         Object value = in.value().get();
-        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
+        streamTimeMs = clock.after(streamTimeMs, timestampMs);
         // As in Kafka Streams, the joiner is called for the record itself first.
         Row withItself = joined(in, value, value, timestampMs);
         key.clear();

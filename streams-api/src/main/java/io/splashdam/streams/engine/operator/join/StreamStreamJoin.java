@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamStreamJoin implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
+    private final EventClock clock;
     private final Drops drops;
     private final String name;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
@@ -87,6 +89,7 @@ public final class StreamStreamJoin implements Operator {
     private StreamStreamJoin(OperatorContext context, SideConfig plan) {
         this.output = context.output();
         this.taskProgress = context.progress();
+        this.clock = context.clock();
         this.drops = context.drops();
         this.name = context.name();
         this.operatorFailureHandler = context.failureHandler();
@@ -102,7 +105,7 @@ public final class StreamStreamJoin implements Operator {
         others.keepIndex(windows.size());
         if (plan.waiting() != null && plan.isLeft()) {
             taskProgress.keepTime(plan.waiting(), time::streamTimeMs, time::advance);
-            taskProgress.declareHeld(name, () -> time.oldestWaitingMs(Objects.requireNonNull(waiting)));
+            clock.declareHeld(() -> time.oldestWaitingMs(Objects.requireNonNull(waiting)));
         }
         this.beforeMs = plan.isLeft() ? windows.beforeMs() : windows.afterMs();
         this.afterMs = plan.isLeft() ? windows.afterMs() : windows.beforeMs();
@@ -116,7 +119,7 @@ public final class StreamStreamJoin implements Operator {
     @Override
     public void process(Row in) {
         if (!taskProgress.usesWatermarks()) {
-            time.advance(in.timestampMs());
+            time.advance(clock.timeOf(in.timestampMs()));
         }
         if (in.value().isNull() || (in.key().isNull() && !plan.isOuter())) {
             drops.addIncomplete(in);
@@ -164,7 +167,7 @@ public final class StreamStreamJoin implements Operator {
 
     private void join(Row in) {
         long timestampMs = in.timestampMs();
-        if (waiting != null && !taskProgress.usesWatermarks() && timestampMs == time.streamTimeMs()) {
+        if (waiting != null && !taskProgress.usesWatermarks() && timestampMs >= time.streamTimeMs()) {
             releaseWaiting(waiting, in);
         }
         Field otherKey = in.key().serialized(otherKeySerde, key);

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -30,6 +31,7 @@ public final class Suppress implements Operator {
     private final SuppressConfig plan;
     private final long waitMs;
     private final TaskProgress taskProgress;
+    private final EventClock clock;
     private final SuppressionBuffer buffer;
     private long streamTimeMs = TaskProgress.NONE;
 
@@ -62,11 +64,12 @@ public final class Suppress implements Operator {
         this.name = context.name();
         this.plan = plan;
         this.taskProgress = context.progress();
+        this.clock = context.clock();
         // A record with the timestamp of the watermark is not late, and must not cause a second result.
         this.waitMs = plan.waitMs() + (plan.isEndIncluded() && taskProgress.usesWatermarks() ? 1 : 0);
         this.buffer = SuppressionBuffer.of(context, store);
         taskProgress.keepTime(store.name(), () -> streamTimeMs, this::resume);
-        taskProgress.declareHeld(name, buffer::oldestMs);
+        clock.declareHeld(buffer::oldestMs);
     }
 
     private void resume(long timeMs) {
@@ -99,7 +102,7 @@ public final class Suppress implements Operator {
     @Override
     public void process(Row in) {
         restore();
-        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs());
+        streamTimeMs = clock.after(streamTimeMs, in.timestampMs());
         hold(in);
         release();
     }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.RawSessionStore;
 import io.splashdam.state.SlotList;
 import io.splashdam.streams.engine.operator.Drops;
@@ -35,6 +36,7 @@ public final class SessionAggregate implements Operator {
     private final Folds folds;
     private final LateRecords late;
     private final TaskProgress taskProgress;
+    private final EventClock clock;
     private final Drops drops;
     private final @Nullable ClosedSessionEmitter closed;
     private final SlotList slots = new SlotList();
@@ -76,13 +78,14 @@ public final class SessionAggregate implements Operator {
         this.folds = folds;
         this.late = LateRecords.of(context, changes.isLateForwarded());
         this.taskProgress = context.progress();
+        this.clock = context.clock();
         this.drops = context.drops();
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
         }
         taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::advance);
         this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
-        table.declareHeld(context.name(), store::latestEndMs, () -> streamTimeMs - graceMs - gapMs);
+        table.declareHeld(clock, store::latestEndMs, () -> streamTimeMs - graceMs - gapMs);
     }
 
     /** Returns a factory for an operator that keeps its sessions in {@code store}. */
@@ -113,7 +116,7 @@ public final class SessionAggregate implements Operator {
             return;
         }
         restoreTime();
-        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs());
+        streamTimeMs = clock.after(streamTimeMs, in.timestampMs());
         long closedBeforeMs = streamTimeMs - graceMs - gapMs;
         if (closed == null) {
             aggregate(in, closedBeforeMs);

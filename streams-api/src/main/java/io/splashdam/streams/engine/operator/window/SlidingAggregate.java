@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.SlotList;
@@ -37,6 +38,7 @@ public final class SlidingAggregate implements Operator {
     private final WindowedTable table;
     private final RawWindowStore store;
     private final TaskProgress taskProgress;
+    private final EventClock clock;
     private final Drops drops;
     private final LateRecords late;
     private final WindowAggregate.Folding folding;
@@ -70,6 +72,7 @@ public final class SlidingAggregate implements Operator {
                 context, spec, keys, Codecs.timeWindowed(keys, windows.timeDifferenceMs()), valueSerde, changes);
         this.store = new RawWindowStore(table.store());
         this.taskProgress = context.progress();
+        this.clock = context.clock();
         this.drops = context.drops();
         this.late = LateRecords.of(context, changes.isLateForwarded());
         this.folding = folding;
@@ -81,7 +84,7 @@ public final class SlidingAggregate implements Operator {
         }
         taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::advance);
         this.closed = table.isOnClose() ? new ClosedSlidingWindowEmitter(store, table, differenceMs) : null;
-        table.declareHeld(context.name(), store::latestStartMs, () -> streamTimeMs - graceMs - differenceMs);
+        table.declareHeld(clock, store::latestStartMs, () -> streamTimeMs - graceMs - differenceMs);
     }
 
     /** Returns a factory for an operator that keeps its windows in {@code store}. */
@@ -113,7 +116,7 @@ public final class SlidingAggregate implements Operator {
         }
         restoreTime();
         timestampMs = in.timestampMs();
-        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
+        streamTimeMs = clock.after(streamTimeMs, timestampMs);
         closedBeforeMs = streamTimeMs - graceMs;
         if (closed == null) {
             aggregate(in);

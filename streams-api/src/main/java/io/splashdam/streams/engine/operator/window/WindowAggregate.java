@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class WindowAggregate implements Operator {
     private final WindowedTable table;
     private final WindowSlots slots;
-    private final TaskProgress taskProgress;
+
     private final Drops drops;
 
     /** Null if the records are counted, for which neither keys nor values are deserialized. */
@@ -60,13 +60,13 @@ public final class WindowAggregate implements Operator {
         this.table =
                 new WindowedTable(context, store, keys, Codecs.timeWindowed(keys, windows.size()), values, changes);
         RawWindowStore windowed = new RawWindowStore(table.store());
-        this.taskProgress = context.progress();
+        
         this.drops = context.drops();
         this.slots = new WindowSlots(
-                windows, windowed, table, taskProgress, LateRecords.of(context, changes.isLateForwarded()));
+                windows, windowed, table, context, LateRecords.of(context, changes.isLateForwarded()));
         this.closed = table.isOnClose() ? new ClosedWindowEmitter(windowed, table, (TimeWindows) windows) : null;
         this.folding = folding;
-        table.declareHeld(context.name(), windowed::latestStartMs, slots::firstOpenMs);
+        table.declareHeld(context.clock(), windowed::latestStartMs, slots::firstOpenMs);
     }
 
     /**

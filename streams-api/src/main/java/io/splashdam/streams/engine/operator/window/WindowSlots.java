@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.Field;
@@ -39,6 +41,7 @@ final class WindowSlots {
     private final List<Window> ownWindows = new ArrayList<>();
 
     private final TaskProgress taskProgress;
+    private final EventClock clock;
     private final LateRecords late;
     private long streamTimeMs = TaskProgress.NONE;
 
@@ -49,9 +52,9 @@ final class WindowSlots {
             Windows<?> windows,
             RawWindowStore store,
             WindowedTable table,
-            TaskProgress taskProgress,
-            LateRecords late) {
-        this.taskProgress = taskProgress;
+            OperatorContext context, LateRecords late) {
+ this.taskProgress = context.progress();
+ this.clock = context.clock();
         this.store = store;
         this.table = table;
         this.sizeMs = windows.size();
@@ -190,7 +193,7 @@ final class WindowSlots {
     /** Advances stream time to the timestamp of a row. Called before the windows of the row are found. */
     void advance(Row in) {
         restoreTime();
-        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs());
+        streamTimeMs = clock.after(streamTimeMs, in.timestampMs());
     }
 
     private void addOwn(Field key, long windowStartMs, Window window) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
@@ -113,9 +114,9 @@ final class WindowedTable {
      * @param storedMs finds the latest window in the store
      * @param firstOpenMs returns the earliest window that can be open
      */
-    void declareHeld(String node, LongSupplier storedMs, LongSupplier firstOpenMs) {
+    void declareHeld(EventClock clock, LongSupplier storedMs, LongSupplier firstOpenMs) {
         if (isOnClose) {
-            progress.declareHeld(node, () -> {
+            clock.declareHeld( () -> {
                 latestMs = isLatestRestored ? latestMs : storedMs.getAsLong();
                 isLatestRestored = true;
                 long openMs = Math.max(0, firstOpenMs.getAsLong());

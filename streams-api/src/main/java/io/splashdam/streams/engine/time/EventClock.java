@@ -1,0 +1,81 @@
+package io.splashdam.streams.engine.time;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
+
+/**
+ * The event time of one node. It never passes a record that is held before the node, and a timestamp in the future does
+ * not advance it. Its {@link TaskClock} sets it between records.
+ *
+ * <p>Pure. Owned by the task's thread.
+ */
+public final class EventClock {
+    final String node;
+    private final boolean usesWatermarks;
+    private final LongPredicate isFuture;
+
+    /** The nodes whose records reach this one, or a store of it. */
+    final List<EventClock> inputs = new ArrayList<>();
+
+    /** What is held in other tasks before a source. */
+    final List<LongSupplier> holdsBefore = new ArrayList<>();
+
+    LongSupplier ownHold = () -> HeldTimes.NOTHING;
+
+    /** The oldest timestamp that is held before the node. */
+    long heldBeforeMs = HeldTimes.NOTHING;
+
+    /** The oldest timestamp that is held before the node or in it. */
+    long heldMs = HeldTimes.NOTHING;
+
+    /** The watermark of the sources, without any holds. */
+    long watermarkMs = WatermarkInput.NONE;
+
+    /** The last watermark that the operator has received. */
+    long timeMs = WatermarkInput.NONE;
+
+    EventClock(String node, boolean usesWatermarks, LongPredicate isFuture) {
+        this.node = node;
+        this.usesWatermarks = usesWatermarks;
+        this.isFuture = isFuture;
+    }
+
+    /** Returns the time to which a timestamp may advance the node, or -1. */
+    public long timeOf(long timestampMs) {
+        return isFuture.test(timestampMs) ? WatermarkInput.NONE : Math.min(timestampMs, heldBeforeMs);
+    }
+
+    /** Returns the stream time of an operator after it has received a record. With watermarks it does not change. */
+    public long after(long streamTimeMs, long timestampMs) {
+        return usesWatermarks || timestampMs <= streamTimeMs
+                ? streamTimeMs
+                : Math.max(streamTimeMs, timeOf(timestampMs));
+    }
+
+    /**
+     * Declares that the node may forward records later with their old timestamps.
+     *
+     * @param oldestMs returns a time that is not after any of them, including those of an earlier run, or {@link
+     *     HeldTimes#NOTHING}. It is called often, between records
+     */
+    public void declareHeld(LongSupplier oldestMs) {
+        ownHold = oldestMs;
+    }
+
+    /** Returns true if the node holds records now. */
+    public boolean isHolding() {
+        return ownHold.getAsLong() != HeldTimes.NOTHING;
+    }
+
+    /** Returns a watermark that holds for all further records behind the node, apart from held ones. */
+    public long watermarkMs() {
+        return watermarkMs;
+    }
+
+    /** Returns a time that is not after any record that is held before the node or in it. */
+    public long heldMs() {
+        return heldMs;
+    }
+}

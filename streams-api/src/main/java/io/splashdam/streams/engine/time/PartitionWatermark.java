@@ -1,0 +1,67 @@
+package io.splashdam.streams.engine.time;
+
+import io.splashdam.streams.kstream.Watermarks;
+import java.util.function.BooleanSupplier;
+
+/** The watermark of a source partition: its latest timestamp less the bound. Pure. Owned by the stream thread. */
+public final class PartitionWatermark implements WatermarkInput {
+    private final Watermarks config;
+    private long latestMs = NONE;
+
+    /** When records were last read, by the wall clock. */
+    private long lastReadMs;
+
+    /** How far the wall clock has advanced the time of the idle partition. */
+    private long passedMs;
+
+    /** The time up to which the partition has followed others while it was idle. */
+    private long followedMs = NONE;
+
+    private boolean isIdle;
+
+    public PartitionWatermark(Watermarks config, long nowMs) {
+        this.config = config;
+        this.lastReadMs = nowMs;
+    }
+
+    /** Called when a record has been read, and with the latest timestamp of an earlier run. */
+    public void onRead(long timestampMs, long nowMs) {
+        latestMs = Math.max(latestMs, timestampMs);
+        lastReadMs = nowMs;
+        passedMs = 0;
+        isIdle = false;
+    }
+
+    /**
+     * Lets the wall clock pass.
+     *
+     * @param isAtEnd is asked before the partition becomes idle. One with unread records is slow, not idle
+     */
+    public void onWallClock(long nowMs, BooleanSupplier isAtEnd) {
+        isIdle = isIdle || (nowMs - lastReadMs >= config.idleAfterMs() && isAtEnd.getAsBoolean());
+        passedMs = isIdle && config.isByWallClock() ? Math.max(0, nowMs - lastReadMs) : 0;
+    }
+
+    /** Advances to a watermark that includes this partition. That has no effect unless the partition is idle. */
+    public void follow(long watermarkMs) {
+        followedMs = Math.max(followedMs, watermarkMs);
+    }
+
+    public long latestMs() {
+        return latestMs;
+    }
+
+    public long lastReadMs() {
+        return lastReadMs;
+    }
+
+    @Override
+    public long watermarkMs() {
+        return Math.max(followedMs, latestMs == NONE ? NONE : latestMs - config.outOfOrdernessMs() + passedMs);
+    }
+
+    @Override
+    public boolean isIdle() {
+        return isIdle;
+    }
+}

@@ -1,0 +1,188 @@
+package io.splashdam.streams.engine.time;
+
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Sets the {@linkplain EventClock clocks} of a task's nodes, upstream nodes first. All have the watermark of the task, but
+ * none passes the records that are held before it (ADR 94).
+ *
+ * <pre>
+ *   source ─ 9 ─┬─► delay, holds 4 ─ 4 ─► window
+ *               └─────────────────── 9 ─► window
+ * </pre>
+ *
+ * <p>Pure. Owned by the task's thread.
+ */
+public final class TaskClock {
+    private final Map<String, EventClock> clocks = new HashMap<>();
+    private final List<Step> upstreamFirst = new ArrayList<>();
+    private final CombinedWatermark inputs = new CombinedWatermark();
+    private final Sequencer sequencer;
+    private final boolean usesWatermarks;
+    private final long boundMs;
+    private long watermarkMs = WatermarkInput.NONE;
+    private long earliestMs = WatermarkInput.NONE;
+
+    /** Advances the time of an operator. Returns true if that has forwarded records. */
+    public interface Receiver {
+        boolean onWatermark(String node, long watermarkMs);
+    }
+
+    /**
+     * @param isAwaited true if a later node waits for the records that this one holds
+     * @param hasTime true if the node has a store or timers
+     */
+    private record Step(EventClock clock, boolean isAwaited, boolean hasTime) {}
+
+    /** @param isFuture returns true for a timestamp that must not advance the time */
+    public TaskClock(SubTopology part, OrderPlan plan, Sequencer sequencer, LongPredicate isFuture) {
+        this.sequencer = sequencer;
+        this.boundMs = plan.watermarkBoundMs(part.id());
+        this.usesWatermarks = boundMs >= 0;
+        part.nodes().forEach(node -> clocks.put(node.name(), new EventClock(node.name(), usesWatermarks, isFuture)));
+        if (!plan.isTimed(part.id())) {
+            return;
+        }
+        // Nothing is known about holds before the first advance.
+        clocks.values().forEach(clock -> clock.heldBeforeMs = WatermarkInput.NONE);
+        connect(part);
+        Set<EventClock> ordered = new LinkedHashSet<>();
+        part.nodes().forEach(node -> addWithInputs(of(node.name()), ordered));
+        Map<String, TopologyNode> nodes = new HashMap<>();
+        part.nodes().forEach(node -> nodes.put(node.name(), node));
+        for (EventClock clock : ordered) {
+            ProcessorNode node = nodes.get(clock.node) instanceof ProcessorNode processor ? processor : null;
+            // Kafka Streams does not wait for what stream time releases.
+            boolean isAwaited = node != null
+                    && (usesWatermarks || node.operator().orderUse() == OrderUse.DELAYS)
+                    && part.childrenOf(clock.node).stream().anyMatch(child -> plan.needsOrder(part, child.name()));
+            boolean hasTime =
+                    node != null && (!node.stores().isEmpty() || node.operator().isCustom());
+            upstreamFirst.add(new Step(clock, isAwaited, hasTime));
+        }
+    }
+
+    private void connect(SubTopology part) {
+        part.nodes().forEach(node -> node.parents().forEach(parent -> of(node.name()).inputs.add(of(parent))));
+        for (TopologyNode node : part.nodes()) {
+            EventClock clock = of(node.name());
+            parentsOfStores(part, node).map(this::of).forEach(input -> {
+                // A node cannot wait for one that waits for it.
+                if (!clock.inputs.contains(input)
+                        && !PipelineGraph.reach(List.of(input), each -> each.inputs.stream())
+                                .contains(clock)) {
+                    clock.inputs.add(input);
+                }
+            });
+        }
+    }
+
+    /** A store has one time, so the sides of a join or cogroup wait for each other's parents too. */
+    private static Stream<String> parentsOfStores(SubTopology part, TopologyNode node) {
+        return part.nodes().stream()
+                .filter(other -> node instanceof ProcessorNode one
+                        && other instanceof ProcessorNode two
+                        && !Collections.disjoint(one.stores(), two.stores()))
+                .flatMap(other -> other.parents().stream());
+    }
+
+    private static void addWithInputs(EventClock clock, Set<EventClock> found) {
+        if (!found.contains(clock)) {
+            clock.inputs.forEach(input -> addWithInputs(input, found));
+            found.add(clock);
+        }
+    }
+
+    public EventClock of(String node) {
+        return Objects.requireNonNull(clocks.get(node), node);
+    }
+
+    /** Returns true if the task has the node, and that holds records. */
+    public boolean isHolding(String node) {
+        return clocks.containsKey(node) && of(node).isHolding();
+    }
+
+    /** Returns true if time advances with watermarks, and false if it advances with the timestamps of the records. */
+    public boolean usesWatermarks() {
+        return usesWatermarks;
+    }
+
+    public void addInput(WatermarkInput input) {
+        inputs.add(input);
+    }
+
+    /** Makes the nodes behind a source wait for records that another task holds. */
+    public void addHold(String source, LongSupplier oldestMs) {
+        of(source).holdsBefore.add(oldestMs);
+    }
+
+    /** Returns true if all inputs of the watermark are idle. */
+    public boolean isIdle() {
+        return inputs.isIdle();
+    }
+
+    /** Returns the lowest watermark that an operator has received. */
+    public long earliestMs() {
+        return earliestMs;
+    }
+
+    /**
+     * Advances the clocks as far as the inputs allow. While records wait for asynchronous calls, it only adds holds.
+     *
+     * @param logicalTimeMs that of the next record, which the watermark must not overtake
+     * @return true if records were forwarded
+     */
+    public boolean advance(long logicalTimeMs, Receiver receiver) {
+        if (usesWatermarks && sequencer.isSettled()) {
+            watermarkMs = Math.max(watermarkMs, Math.min(inputs.update().watermarkMs(), logicalTimeMs - boundMs));
+        }
+        boolean hasForwarded = false;
+        long leastMs = watermarkMs;
+        for (int i = 0; i < upstreamFirst.size(); i++) {
+            Step step = upstreamFirst.get(i);
+            hasForwarded |= advance(step, sequencer.isSettled(), receiver);
+            leastMs = step.hasTime ? Math.min(leastMs, step.clock.timeMs) : leastMs;
+        }
+        earliestMs = leastMs;
+        return hasForwarded;
+    }
+
+    private boolean advance(Step step, boolean mayRise, Receiver receiver) {
+        EventClock clock = step.clock;
+        long heldMs = mayRise ? HeldTimes.NOTHING : clock.heldBeforeMs;
+        for (int i = 0; i < clock.inputs.size(); i++) {
+            heldMs = Math.min(heldMs, clock.inputs.get(i).heldMs);
+        }
+        for (int i = 0; i < clock.holdsBefore.size(); i++) {
+            heldMs = Math.min(heldMs, clock.holdsBefore.get(i).getAsLong());
+        }
+        clock.heldBeforeMs = heldMs;
+        boolean hasForwarded = false;
+        if (mayRise) {
+            clock.watermarkMs = watermarkMs;
+            long timeMs = Math.min(watermarkMs, heldMs);
+            if (step.hasTime && timeMs > clock.timeMs) {
+                clock.timeMs = timeMs;
+                hasForwarded = receiver.onWatermark(clock.node, timeMs);
+            }
+        }
+        heldMs = step.isAwaited ? Math.min(heldMs, clock.ownHold.getAsLong()) : heldMs;
+        // What has just been forwarded may now wait for a call.
+        clock.heldMs = sequencer.isSettled() ? heldMs : Math.min(heldMs, clock.heldMs);
+        return hasForwarded;
+    }
+}
