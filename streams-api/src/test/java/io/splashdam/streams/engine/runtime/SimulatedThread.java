@@ -1,0 +1,242 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.CacheSize;
+import io.splashdam.state.StateStores;
+import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.streams.engine.metrics.AppMetrics;
+import io.splashdam.streams.engine.metrics.ThreadMetrics;
+import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.task.TaskBuilder;
+import io.splashdam.streams.engine.task.TaskOrder;
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.processor.TaskId;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+
+/**
+ * Takes the place of a {@link StreamThread} in the simulation: runs a real {@link Engine} and {@link WorkCycle}, one
+ * step for each call. It is the only class of the simulation that creates engines and tasks.
+ */
+public final class SimulatedThread {
+    private static final long PURGE_INTERVAL_MS = 200;
+    private static final long UNLIMITED_MS = Long.MAX_VALUE;
+
+    private final Application application;
+    private final Ports ports;
+    private final TaskPlan plan;
+    private final EngineConfig config;
+    private final Engine engine;
+    private final WorkCycle cycle;
+    private TaskWiring wiring;
+    private boolean mayCommit;
+
+    /** @param pipeline the topologies of all applications by their ids, including this one */
+    public record Application(
+            String id,
+            Map<String, ProcessorTopology> pipeline,
+            Exchange exchange,
+            DefaultSerdes serdes,
+            int cacheBytes,
+            int maxCommitBytes,
+            int commitIntervalMs) {
+        public ProcessorTopology topology() {
+            return pipeline.get(id);
+        }
+
+        public TaskPlan plan(LogClient log) {
+            List<OrderPlan.Application> all = pipeline.entrySet().stream()
+                    .map(each -> new OrderPlan.Application(each.getKey(), each.getValue()))
+                    .toList();
+            return TaskPlan.of(topology(), log::partitionCount, exchange)
+                    .withOrder(new OrderPlan(id, exchange == Exchange.LOCAL, all), log::partitionCount);
+        }
+
+        @Override
+        public String toString() {
+            return "%s (%s, %s, cache %d, commit after %d bytes or %d ms)"
+                    .formatted(id, exchange, serdes.appConfigs(), cacheBytes, maxCommitBytes, commitIntervalMs);
+        }
+    }
+
+    /** @param background runs the jobs that a real thread leaves to other threads */
+    public record Ports(
+            LogClient log,
+            RecordSource source,
+            OutputTransaction transaction,
+            StoreOpener stores,
+            Executor background,
+            InstantSource clock) {}
+
+    public SimulatedThread(Application application, TaskPlan plan, Ports ports) {
+        this.application = application;
+        this.ports = ports;
+        this.plan = plan;
+        this.config = new EngineConfig(
+                application.id(),
+                "0",
+                ProcessingGuarantee.EXACTLY_ONCE,
+                application.exchange(),
+                PURGE_INTERVAL_MS,
+                application.serdes(),
+                ExceptionHandlers.failing(),
+                AppMetrics.unreported(false),
+                OffsetReset.EARLIEST,
+                CacheSize.fixed(application.cacheBytes()),
+                application.maxCommitBytes());
+        this.engine =
+                new Engine(application.topology(), plan, config, ports.log(), ports.stores(), ports.transaction());
+        engine.attach(ports.source(), new WorkLimit(UNLIMITED_MS, 4, 64), ports.background());
+        ignoreRealTime();
+        long intervalMs = application.commitIntervalMs();
+        CommitSchedule schedule =
+                new CommitSchedule(intervalMs, intervalMs / 4, ports.clock().millis());
+        this.cycle = new WorkCycle(new Tasks(), schedule, ports.clock(), ThreadMetrics.NONE);
+        engine.punctuate(ports.clock().millis());
+    }
+
+    /** Turns off the two limits of a turn that measure real time, so that a seed repeats. Limits in bytes still end turns. */
+    private void ignoreRealTime() {
+        try {
+            wiring = (TaskWiring) field(Engine.class, "wiring").get(engine);
+            field(Alarm.class, "isSet").set(field(Turn.class, "alarm").get(wiring.turn()), true);
+            field(WorkLimit.class, "budgetNs")
+                    .set(field(RecordFlow.class, "exchangeLimit").get(wiring.flow()), Long.MAX_VALUE);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Expected the fields that limit a turn", e);
+        }
+    }
+
+    private static java.lang.reflect.Field field(Class<?> owner, String name) throws NoSuchFieldException {
+        java.lang.reflect.Field field = owner.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+
+    /** Starts all tasks of one of the {@linkplain TaskPlan#groups groups}, like {@link StandaloneTasks}. */
+    public void startGroup(int index) {
+        engine.start(plan.groups().get(index)).forEach(ports.source()::assign);
+    }
+
+    /** Starts without tasks, like {@link GroupMemberTasks}. */
+    public void startMember() {
+        engine.open();
+    }
+
+    /** Restores a task like the {@link StateUpdater}, and starts it. */
+    public void add(TaskId id, GroupLayout layout) {
+        SubTopology part = layout.part(id);
+        long nowMs = ports.clock().millis();
+        Map<TopicPartition, Long> committed = new HashMap<>(ports.log().committedOffsets(application.id()));
+        committed.keySet().retainAll(layout.inputs(id));
+        TaskStores taskStores = new TaskStores(plan, config, ports.log(), ports.stores());
+        taskStores.createChangelogs(part);
+        StateStores stores = taskStores.open(
+                part, id.partition(), taskStores.cacheSize(layout.stateful().size()));
+        long replayed = stores == null
+                ? 0
+                : taskStores.restore(part, id.partition(), stores, nowMs, () -> committed, () -> false);
+        Map<TopicPartition, Long> offsets = new StartOffsets(application.topology(), plan, config, ports.log())
+                .of(layout.inputs(id), committed, nowMs);
+        engine.add(part, new RestoredTask(id, stores, replayed, offsets, committed));
+        offsets.forEach(ports.source()::assign);
+    }
+
+    /** Commits, and closes a task that has been revoked. */
+    public void remove(TaskId id) {
+        engine.commitIfNeeded();
+        engine.remove(id);
+    }
+
+    /** @param canCommit false postpones a commit that is due, as during a rebalance */
+    public void runCycle(boolean canCommit) {
+        mayCommit = canCommit;
+        engine.forwardAsyncResults();
+        cycle.run(() -> false);
+    }
+
+    /**
+     * Checks the queues that merge several writers. Beyond their limit, each writer may have its share of the limit,
+     * one more batch, and an unpacked block of it.
+     */
+    public void expectBoundedQueues(long limitBytes, long maxBatchBytes) {
+        for (InputQueue queue : wiring.queues().values()) {
+            long maxBytes = 2 * limitBytes + 2 * (queue.lanes().size() + 1) * maxBatchBytes;
+            if (queue.isSplit() && queue.sizeBytes() > maxBytes) {
+                throw new AssertionError("Expected at most " + maxBytes + " bytes in the queue of " + queue.partition()
+                        + ", but found " + queue.sizeBytes());
+            }
+        }
+    }
+
+    public void writeStores() {
+        engine.writeStores();
+    }
+
+    /** Discards the uncommitted work. */
+    public void close() {
+        engine.close();
+    }
+
+    /** Creates a task without an engine. It has empty stores and no caches, and all its sinks write to {@code outputs}. */
+    public static Task plainTask(
+            String id,
+            ProcessorTopology topology,
+            SubTopology part,
+            int partition,
+            DefaultSerdes serdes,
+            Outputs outputs) {
+        EngineConfig config = new EngineConfig(id, serdes, OffsetReset.EARLIEST, 0, Long.MAX_VALUE);
+        AppMetrics metrics = AppMetrics.unreported(false);
+        StoreOpener opener = (task, specs) -> new MemoryBackend(specs.size());
+        TaskStores stores = new TaskStores(TaskPlan.EMPTY, config, null, opener);
+        TaskBuilder.Environment environment = new TaskBuilder.Environment(
+                id,
+                outputs,
+                serdes,
+                config.handlers(),
+                metrics,
+                false,
+                false,
+                false,
+                null,
+                topic -> Exchange.TOPIC.topic(topology, id, topic),
+                store -> topology.changelogTopic(id, store),
+                opener::shared,
+                () -> null,
+                1_800_000_000_000L,
+                new Turn(),
+                TaskOrder.none());
+        return new TaskBuilder(topology, part, partition, environment)
+                .build(stores.open(part, partition, stores.cacheSize(1)));
+    }
+
+    private final class Tasks implements ThreadTasks {
+        @Override
+        public Engine engine() {
+            return engine;
+        }
+
+        @Override
+        public RecordSource source() {
+            return ports.source();
+        }
+
+        @Override
+        public void start() {}
+
+        @Override
+        public boolean canCommit() {
+            return mayCommit;
+        }
+    }
+}

@@ -1,0 +1,213 @@
+package io.splashdam.streams.engine.simulation;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StateBackend;
+import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.GroupLayout;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.runtime.SimulatedThread;
+import io.splashdam.streams.engine.runtime.StoreOpener;
+import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.processor.TaskId;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+
+/**
+ * Runs one application on simulated instances. With {@code exchange=packed}, 1 to 4 instances share the tasks, and the
+ * deployment acts as their group coordinator. With {@code exchange=local}, each group of sub-topologies has one thread.
+ */
+final class Deployment {
+    private final SimulatedThread.Application application;
+    private final SimulatedLog log;
+    private final OpenCalls calls;
+    private final Random random;
+    private final InstantSource clock;
+    private final int bufferBytes;
+    private final TaskPlan plan;
+    private final GroupLayout layout;
+    private final List<Instance> instances = new ArrayList<>();
+    private final List<TaskId> unassigned = new ArrayList<>();
+
+    private static final class Instance {
+        final Map<TaskId, StateBackend> disk = new HashMap<>();
+        final List<TaskId> tasks = new ArrayList<>();
+
+        /** The instance runs in one of so many steps. */
+        int slowness;
+
+        /** Null while the instance is down. */
+        SimulatedThread thread;
+
+        SimulatedSource source;
+        SimulatedTransaction transaction;
+        List<Runnable> backgroundJobs;
+    }
+
+    Deployment(String id, Pipeline pipeline, SimulatedLog log, OpenCalls calls, Random random, InstantSource clock) {
+        this.log = log;
+        this.calls = calls;
+        this.random = random;
+        this.clock = clock;
+        this.bufferBytes = oneOf(1, 300, 3_000, 1 << 24);
+        this.application = new SimulatedThread.Application(
+                id,
+                pipeline.applications(),
+                random.nextInt(4) == 0
+                                && RandomPipeline.allowsLocalExchange(
+                                        pipeline.applications().get(id), pipeline)
+                        ? Exchange.LOCAL
+                        : Exchange.PACKED,
+                Pipeline.serdes(Map.of("exchange.buffer.bytes", bufferBytes)),
+                oneOf(0, 1 << 20, 1 << 20),
+                oneOf(100, 1_000, 1 << 20),
+                oneOf(10, 100, 300));
+        this.plan = application.plan(log);
+        if (!isLocal()) {
+            plan.repartitionPartitionCounts()
+                    .forEach((topic, count) -> log.createTopicIfAbsent(Exchange.physical(id, topic), count, Map.of()));
+        }
+        this.layout = new GroupLayout(application.topology(), plan, id, log::partitionCount);
+        for (int count = isLocal() ? plan.groups().size() : 1 + random.nextInt(4); count > 0; count--) {
+            Instance instance = new Instance();
+            instance.slowness = oneOf(1, 1, 2, 8);
+            instances.add(instance);
+        }
+        if (!isLocal()) {
+            unassigned.addAll(layout.tasks());
+        }
+    }
+
+    private int oneOf(int... values) {
+        return values[random.nextInt(values.length)];
+    }
+
+    private boolean isLocal() {
+        return application.exchange() == Exchange.LOCAL;
+    }
+
+    /** Lets the instances work, starts those that are down, and assigns tasks. Each of these happens only by chance. */
+    void step() {
+        for (Instance instance : instances) {
+            if (instance.thread == null) {
+                if (random.nextInt(6) == 0) {
+                    start(instance);
+                }
+            } else if (random.nextInt(instance.slowness) == 0) {
+                run(instance);
+            }
+        }
+        unassigned.removeIf(task -> random.nextBoolean() && assign(task, anyInstance()));
+    }
+
+    private void start(Instance instance) {
+        Trace.print("%s: instance %s starts", application.id(), instances.indexOf(instance));
+        instance.source = log.source(ProcessingGuarantee.EXACTLY_ONCE);
+        instance.transaction = log.transaction(application.id(), "0", ProcessingGuarantee.EXACTLY_ONCE);
+        instance.backgroundJobs = new ArrayList<>();
+        StoreOpener stores =
+                (task, specs) -> instance.disk.computeIfAbsent(task, any -> new MemoryBackend(specs.size()));
+        calls.beginStep(instance, true);
+        instance.thread = new SimulatedThread(
+                application,
+                plan,
+                new SimulatedThread.Ports(
+                        log, instance.source, instance.transaction, stores, instance.backgroundJobs::add, clock));
+        if (isLocal()) {
+            instance.thread.startGroup(instances.indexOf(instance));
+        } else {
+            instance.thread.startMember();
+        }
+    }
+
+    private void run(Instance instance) {
+        if (!instance.backgroundJobs.isEmpty() && random.nextBoolean()) {
+            instance.backgroundJobs.remove(0).run();
+        }
+        if (random.nextBoolean()) {
+            instance.transaction.send();
+        }
+        if (random.nextBoolean()) {
+            instance.transaction.decide(true);
+        }
+        boolean mayCommit = random.nextBoolean();
+        calls.beginStep(instance, mayCommit);
+        instance.thread.runCycle(mayCommit);
+        instance.thread.expectBoundedQueues(bufferBytes, instance.source.maxBatchBytes());
+    }
+
+    private boolean assign(TaskId task, Instance instance) {
+        if (instance.thread == null) {
+            return false;
+        }
+        Trace.print("%s: instance %s gets task %s", application.id(), instances.indexOf(instance), task);
+        calls.beginStep(instance, true);
+        instance.thread.add(task, layout);
+        return instance.tasks.add(task);
+    }
+
+    /** Crashes an instance, revokes one of its tasks, or lets it write its stores to its disk. */
+    void disturb() {
+        Instance instance = anyInstance();
+        if (instance.thread == null) {
+            return;
+        }
+        calls.beginStep(instance, true);
+        int choice = random.nextInt(3);
+        if (choice == 0) {
+            crash(instance);
+        } else if (choice == 1 && !instance.tasks.isEmpty()) {
+            TaskId task = instance.tasks.remove(random.nextInt(instance.tasks.size()));
+            Trace.print("%s: task %s is revoked", application.id(), task);
+            instance.thread.remove(task);
+            instance.source.unassign(layout.inputs(task));
+            unassigned.add(task);
+        } else {
+            instance.thread.writeStores();
+        }
+    }
+
+    private void crash(Instance instance) {
+        Trace.print("%s: instance %s crashes", application.id(), instances.indexOf(instance));
+        instance.transaction.decide(random.nextBoolean());
+        instance.thread.close();
+        instance.thread = null;
+        if (random.nextInt(3) == 0) {
+            instance.disk.clear();
+        }
+        unassigned.addAll(instance.tasks);
+        instance.tasks.clear();
+    }
+
+    private Instance anyInstance() {
+        return instances.get(random.nextInt(instances.size()));
+    }
+
+    /** Returns the input partitions that have records after their committed offsets. */
+    List<TopicPartition> laggingPartitions() {
+        Map<TopicPartition, Long> committed = log.latestCommittedOffsets(application.id());
+        return layout.tasks().stream()
+                .flatMap(task -> layout.inputs(task).stream())
+                .filter(input -> !log.partition(input)
+                        .recordsFrom(committed.getOrDefault(input, 0L))
+                        .isEmpty())
+                .toList();
+    }
+
+    void close() {
+        instances.stream()
+                .map(instance -> instance.thread)
+                .filter(Objects::nonNull)
+                .forEach(SimulatedThread::close);
+    }
+
+    @Override
+    public String toString() {
+        return "%s on %d instances".formatted(application, instances.size());
+    }
+}

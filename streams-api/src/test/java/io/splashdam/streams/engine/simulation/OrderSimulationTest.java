@@ -1,0 +1,52 @@
+package io.splashdam.streams.engine.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.simulation.QuietLogging;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs random pipelines on real engines with a simulated log, clock and group. See docs/testing.md. */
+@ExtendWith(QuietLogging.class)
+class OrderSimulationTest {
+    private static final int SEEDS = 300;
+    private static final int SOAK_SEEDS = 20_000;
+
+    @Test
+    void everyDeploymentGivesTheResultsOfOneThread() {
+        run(Long.getLong("simulation.seed", 1), Integer.getInteger("simulation.seeds", SEEDS));
+    }
+
+    @Test
+    @Tag("soak")
+    void twentyThousandDeploymentsGiveTheResultsOfOneThread() {
+        run(Long.getLong("simulation.seed", 1_000_000), Integer.getInteger("simulation.seeds", SOAK_SEEDS));
+    }
+
+    private static void run(long firstSeed, int seeds) {
+        long results = 0;
+        List<Long> failed = new ArrayList<>();
+        for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
+            Simulation simulation = null;
+            try {
+                simulation = new Simulation(seed);
+                results += simulation.run();
+            } catch (RuntimeException | AssertionError e) {
+                String message = "Seed " + seed + " found: " + e + "\n" + simulation
+                        + "\nRepeat with: mvn -pl streams-api -am test -Dtest=OrderSimulationTest"
+                        + " -DargLine='-Dsimulation.seed=" + seed + " -Dsimulation.seeds=1'";
+                if (System.getProperty("simulation.continue") == null) {
+                    throw new AssertionError(message, e);
+                }
+                System.out.println(message);
+                failed.add(seed);
+            }
+        }
+        System.out.println(
+                seeds + " seeds from " + firstSeed + ", " + results + " equal results, " + failed.size() + " failed");
+        assertThat(failed).isEmpty();
+    }
+}

@@ -1,0 +1,74 @@
+package io.splashdam.streams.engine.simulation;
+
+import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.serialization.Serdes;
+
+/**
+ * Describes applications and their topics. All keys and values are strings.
+ *
+ * @param applications writers come before their readers
+ * @param partitions the number of partitions of each topic that is not internal
+ * @param inputs the topics that no application writes
+ * @param outputs the topics whose records are compared
+ */
+record Pipeline(
+        Map<String, ProcessorTopology> applications,
+        Map<String, Integer> partitions,
+        Map<String, Kind> inputs,
+        Map<String, Kind> outputs,
+        List<String> description) {
+    /** The application that copies {@link #RAW} to {@link #TIMED}. */
+    static final String LOADER = "loader";
+
+    /** An input whose timestamps say little. The value of a record is its event time. */
+    static final String RAW = "raw";
+
+    /** The topic that is read with a timestamp extractor. */
+    static final String TIMED = "timed";
+
+    enum Kind {
+        /** Every record counts. */
+        STREAM,
+        /** The last value of each key counts, and null deletes a key. */
+        TABLE
+    }
+
+    Pipeline() {
+        this(new LinkedHashMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
+    }
+
+    static DefaultSerdes serdes(Map<String, Object> settings) {
+        return new DefaultSerdes(Serdes.String(), Serdes.String(), settings);
+    }
+
+    int partitionCount(String topic) {
+        return partitions.getOrDefault(topic, -1);
+    }
+
+    /** Returns true if an application reads the topic as a table. */
+    boolean isReadAsTable(String topic) {
+        return applications.values().stream()
+                .flatMap(topology -> topology.subTopologies().stream())
+                .anyMatch(part -> part.sources().stream()
+                        .anyMatch(source -> source.topics().contains(topic) && part.isReadAsTable(source)));
+    }
+
+    /** Returns the order of source records: by logical time, tables first, then by topic and partition. A stable sort keeps the offsets in order. */
+    Comparator<SourceRecord> orderOfPositions() {
+        Set<String> tables =
+                partitions.keySet().stream().filter(this::isReadAsTable).collect(Collectors.toSet());
+        return Comparator.comparingLong(SourceRecord::logicalTimeMs)
+                .thenComparing(record -> !tables.contains(record.partition().topic()))
+                .thenComparingInt(record -> record.partition().topic().hashCode() & 0x3fffffff)
+                .thenComparingInt(record -> record.partition().partition());
+    }
+}

@@ -1,0 +1,142 @@
+package io.splashdam.streams.engine.simulation;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.SimulatedThread;
+import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.task.TaskInput;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Defines the right results. Takes the source records in the order of their positions, and runs each of them to its
+ * end: a sink passes its record at once to the task that reads the topic. Uses the engine's operators without caches,
+ * but none of its queues, exchanges or commits.
+ */
+final class Reference {
+    private static final int EXPIRY_PASSES = 4;
+
+    private final Pipeline pipeline;
+    private final Map<String, Integer> partitions;
+    private final Map<TopicPartition, Reader> readers = new HashMap<>();
+    private final Map<String, List<Message>> outputs = new HashMap<>();
+    private final List<Task> tasks = new ArrayList<>();
+    private final Set<Task> running = new HashSet<>();
+
+    /** Holds the records for a task that is running. Only topics that lead back to their writer have them. */
+    private final Deque<Runnable> returning = new ArrayDeque<>();
+
+    private final List<SourceRecord> timed = new ArrayList<>();
+    private final Map<List<Integer>, Long> writerTimesMs = new HashMap<>();
+    private long nextOffset;
+
+    private record Reader(Task task, TaskInput input) {}
+
+    private Reference(Pipeline pipeline) {
+        this.pipeline = pipeline;
+        this.partitions = new HashMap<>(pipeline.partitions());
+        pipeline.applications().forEach(this::addTasks);
+    }
+
+    /** @param input has the records of each partition in the order of their offsets */
+    static Results run(Pipeline pipeline, List<SourceRecord> input) {
+        Reference reference = new Reference(pipeline);
+        // The loader runs first, because its output has new positions.
+        List<SourceRecord> sources = new ArrayList<>();
+        for (SourceRecord record : input) {
+            if (record.partition().topic().equals(Pipeline.RAW)) {
+                reference.runToEnd(record);
+            } else {
+                sources.add(record);
+            }
+        }
+        sources.addAll(reference.timed);
+        sources.sort(pipeline.orderOfPositions());
+        sources.forEach(reference::runToEnd);
+        reference.tasks.forEach(Task::close);
+        return Results.of(pipeline, topic -> reference.outputs.getOrDefault(topic, List.of()));
+    }
+
+    private void runToEnd(SourceRecord record) {
+        deliver(record.partition(), record.message());
+        while (!returning.isEmpty()) {
+            returning.remove().run();
+        }
+    }
+
+    private void deliver(TopicPartition partition, Message message) {
+        Reader reader = readers.get(partition);
+        if (reader == null) {
+            outputs.computeIfAbsent(partition.topic(), any -> new ArrayList<>()).add(message);
+        } else if (running.add(reader.task())) {
+            RecordBatch batch = new RecordBatch();
+            message.addTo(batch, 0);
+            reader.input().read(batch, 0, partition, nextOffset++);
+            reader.input().process();
+            // Deletes expired rows. The deletions of one table can advance the time of another one.
+            for (int pass = 0; pass < EXPIRY_PASSES; pass++) {
+                reader.task().flush(0, () -> {});
+            }
+            running.remove(reader.task());
+        } else {
+            returning.add(() -> deliver(partition, message));
+        }
+    }
+
+    private void write(int writer, TopicPartition partition, Message message) {
+        if (partition.topic().equals(Pipeline.TIMED)) {
+            // With an extractor, the records of each writing task have a logical time of their own.
+            long timeMs = writerTimesMs.merge(
+                    List.of(writer, partition.partition()), Long.parseLong(message.valueText()), Math::max);
+            timed.add(new SourceRecord(partition, timeMs, message));
+        } else {
+            deliver(partition, message);
+        }
+    }
+
+    private void addTasks(String id, ProcessorTopology topology) {
+        TaskPlan plan = TaskPlan.of(topology, pipeline::partitionCount);
+        plan.repartitionPartitionCounts()
+                .forEach((topic, count) -> partitions.put(Exchange.physical(id, topic), count));
+        for (SubTopology part : topology.subTopologies()) {
+            for (int number = 0; number < plan.partitions().get(part.id()); number++) {
+                Task task = SimulatedThread.plainTask(
+                        id, topology, part, number, Pipeline.serdes(Map.of()), outputsOf(number));
+                tasks.add(task);
+                for (String topic : part.sources().stream()
+                        .flatMap(source -> source.topics().stream())
+                        .toList()) {
+                    readers.put(
+                            new TopicPartition(Exchange.TOPIC.topic(topology, id, topic), number),
+                            new Reader(task, task.source(topic)));
+                }
+            }
+        }
+    }
+
+    private Outputs outputsOf(int writer) {
+        return topic -> new Outputs.TopicOutput() {
+            @Override
+            public int partitionCount() {
+                return partitions.get(topic);
+            }
+
+            @Override
+            public void append(int partition, Row serialized) {
+                write(writer, new TopicPartition(topic, partition), Message.of(serialized));
+            }
+        };
+    }
+}

@@ -1,0 +1,145 @@
+package io.splashdam.streams.engine.simulation;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+/** Runs the pipeline of one seed with faults, lets it come to rest, and compares its results with the {@link Reference}. */
+final class Simulation {
+    private static final long STEP_MS = 20;
+
+    /** A run has stalled if records are left, and no transaction has ended for so many steps. */
+    private static final int STALLED_STEPS = 3_000;
+
+    /** A run has ended if the results are right, and no transaction has ended for so many steps. */
+    private static final int QUIET_STEPS = 40;
+
+    private static final int MAX_STEPS = 100_000;
+
+    private final long pipelineSeed;
+    private final Random random;
+    private final OpenCalls calls = new OpenCalls();
+    private final SimulatedLog log;
+    private final Pipeline pipeline;
+    private final boolean isLive;
+    private final List<SourceRecord> input;
+    private final List<Deployment> deployments = new ArrayList<>();
+
+    /** A fault happens in one of so many steps, or never if this is 0. */
+    private final int faultInterval;
+
+    /** A marker is written in one of so many steps. */
+    private final int markerSlowness;
+
+    private long nowMs = 1_800_000_000_000L;
+
+    Simulation(long seed) {
+        // The first numbers of generators with neighbouring seeds are similar.
+        random = new Random(new SplittableRandom(seed).nextLong());
+        pipelineSeed = random.nextLong();
+        pipeline = RandomPipeline.of(pipelineSeed, calls);
+        isLive = random.nextBoolean();
+        input = RandomInput.of(pipeline, new Random(random.nextLong()), isLive);
+        faultInterval = random.nextInt(4) * 6;
+        markerSlowness = 1 + random.nextInt(4);
+        log = new SimulatedLog(random, random.nextInt(3) > 0);
+        pipeline.partitions().forEach((topic, count) -> log.createTopicIfAbsent(topic, count, Map.of()));
+        for (String id : pipeline.applications().keySet()) {
+            deployments.add(new Deployment(id, pipeline, log, calls, random, () -> Instant.ofEpochMilli(nowMs)));
+        }
+    }
+
+    /** Returns the number of results that have been compared. */
+    int run() {
+        Results expected = Reference.run(RandomPipeline.of(pipelineSeed, null), input);
+        try {
+            runWithFaults();
+            runToRest(expected);
+        } finally {
+            deployments.forEach(Deployment::close);
+        }
+        return expected.count();
+    }
+
+    private void runWithFaults() {
+        Deque<SourceRecord> left = new ArrayDeque<>(input);
+        append(left, isLive ? random.nextInt(2) * random.nextInt(input.size() + 1) : input.size());
+        int maxBurst = 1 + random.nextInt(8);
+        for (int steps = 30 + random.nextInt(100); steps > 0 || !left.isEmpty(); steps--) {
+            if (random.nextInt(3) == 0) {
+                append(left, 1 + random.nextInt(maxBurst));
+            }
+            step();
+            if (faultInterval > 0 && random.nextInt(faultInterval) == 0) {
+                deployments.get(random.nextInt(deployments.size())).disturb();
+            }
+        }
+    }
+
+    private void append(Deque<SourceRecord> left, int count) {
+        for (int i = 0; i < count && !left.isEmpty(); i++) {
+            SourceRecord record = left.remove();
+            Trace.print("appending %s", record);
+            log.partition(record.partition()).append(record.message());
+        }
+    }
+
+    private void runToRest(Results expected) {
+        int quietSteps = 0;
+        for (int steps = 0; quietSteps < STALLED_STEPS; steps++) {
+            if (steps == MAX_STEPS) {
+                throw new AssertionError(
+                        "Expected the commits to end, but they go on; lagging: " + laggingPartitions());
+            }
+            long before = log.changes();
+            step();
+            quietSteps = log.changes() == before ? quietSteps + 1 : 0;
+            if (quietSteps == QUIET_STEPS
+                    && laggingPartitions().isEmpty()
+                    && results().equals(expected)) {
+                return;
+            }
+        }
+        if (!laggingPartitions().isEmpty()) {
+            throw new AssertionError(
+                    "Expected all input to be processed, but the run has stalled in " + laggingPartitions());
+        }
+        results().expectEqualTo(expected);
+    }
+
+    private void step() {
+        nowMs += STEP_MS;
+        deployments.forEach(Deployment::step);
+        calls.completeSome(random);
+        log.writeMarkers(marker -> random.nextInt(markerSlowness) == 0);
+    }
+
+    private List<TopicPartition> laggingPartitions() {
+        return deployments.stream()
+                .flatMap(deployment -> deployment.laggingPartitions().stream())
+                .toList();
+    }
+
+    private Results results() {
+        return Results.of(pipeline, log::records);
+    }
+
+    @Override
+    public String toString() {
+        List<String> lines = new ArrayList<>(pipeline.description());
+        lines.add("%s, %s log, fault interval %d, partitions %s"
+                .formatted(
+                        isLive ? "live" : "backlog",
+                        log.isRemote() ? "remote" : "embedded",
+                        faultInterval,
+                        pipeline.partitions()));
+        deployments.forEach(deployment -> lines.add(deployment.toString()));
+        return String.join("\n", lines);
+    }
+}
