@@ -713,6 +713,7 @@ public final class RawStore {
             clearSorted();
         }
         deletedBelow = null;
+        storeSegments.onWritten();
         limit.onWritten();
         if (needsWrite()) {
             cache.trim(limit.bytes());

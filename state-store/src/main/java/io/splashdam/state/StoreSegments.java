@@ -157,11 +157,17 @@ final class StoreSegments {
 
     private void deleteBefore(long segment) {
         if (segment > firstKept) {
-            // A cursor over the windows that have just closed may still read the segments that are deleted now.
-            used.headSet(firstKept).clear();
             firstKept = segment;
             store.deleteBelow(prefix(segment));
         }
+    }
+
+    /**
+     * Called when the backend has deleted the expired segments. Until then, a cursor over the windows that have just
+     * closed can still read them, even if one record has advanced the time several times.
+     */
+    void onWritten() {
+        used.headSet(firstKept).clear();
     }
 
     /**

@@ -53,6 +53,20 @@ class ExpiredSegmentsTest {
     }
 
     @Test
+    void anOpenCursorReadsWindowsThatExpireInSeveralSteps() {
+        StoreSpec spec = new StoreSpec("windows", ValueLayout.PLAIN, true, StoreShape.window(500, false));
+        RawWindowStore windows = windows(new StateStores(List.of(spec), new MemoryBackend(1), CACHE_BYTES));
+        windows.put(KEY, 0, VALUE);
+
+        try (WindowCursor closed = windows.fetchAll(0, 0)) {
+            windows.put(KEY, 2 * MINUTE_MS, VALUE);
+            windows.put(KEY, 4 * MINUTE_MS, VALUE);
+
+            assertThat(closed.next()).isTrue();
+        }
+    }
+
+    @Test
     void keepsOneToTwoCachesOfExpiredWindowsWheneverItCommits() {
         StateStores often = open(new MemoryBackend(1));
         StateStores never = open(new MemoryBackend(1));
