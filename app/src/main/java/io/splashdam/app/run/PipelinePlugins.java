@@ -51,6 +51,11 @@ final class PipelinePlugins implements AutoCloseable {
         return worker.start()::isDone;
     }
 
+    /** Begins to wait until the sources are quiet. Returns a test for whether all of them have been stopped. */
+    BooleanSupplier endSources() {
+        return worker == null ? () -> true : worker.endSources()::isDone;
+    }
+
     /** Returns a test for whether the sinks have committed what their topics have now. */
     BooleanSupplier drain() {
         return worker == null ? () -> true : worker.drain()::isDone;

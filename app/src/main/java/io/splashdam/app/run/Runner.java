@@ -198,6 +198,7 @@ final class Runner {
                 if (await(pipeline, pipeline.loadTables(isEnding)::advance)) {
                     pipeline.release();
                     if (await(pipeline, plugins.start(pipeline.connectors()))) {
+                        endSources(pipeline, plugins, progress);
                         follow(pipeline, plugins, progress, closesWindows);
                         followDeadLetters(pipeline, plugins, progress);
                     }
@@ -228,6 +229,15 @@ final class Runner {
             }
         }
         return false;
+    }
+
+    /** Plugins are stopped before the pipeline is drained, so that no record arrives behind a closed window. */
+    private void endSources(Pipeline pipeline, PipelinePlugins plugins, ConnectorProgress progress)
+            throws InterruptedException {
+        BooleanSupplier hasEnded = isEnding ? plugins.endSources() : () -> true;
+        while (!hasEnded.getAsBoolean() && keepsRunning(pipeline, END_CHECK_MS)) {
+            print(progress.line(pipeline.status(), System.nanoTime()));
+        }
     }
 
     /** Plugins are drained last, but their dead letters can be the input of any other part. */

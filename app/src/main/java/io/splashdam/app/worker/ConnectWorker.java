@@ -80,6 +80,14 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
         });
     }
 
+    /** Begins {@link PluginWorker#endSources}. */
+    public CompletableFuture<Boolean> endSources() {
+        return call(() -> {
+            worker.endSources();
+            return true;
+        });
+    }
+
     /** Begins {@link PluginWorker#drain}. */
     public CompletableFuture<Boolean> drain() {
         return call(() -> {

@@ -65,16 +65,12 @@ public record PipelineParts(
         }
     }
 
-    /** Returns a copy whose sources end when they have read all existing data. */
+    /** Returns a copy whose sources end when they have read all existing data. Plugins are ended by their worker. */
     public PipelineParts once() {
         for (PluginDefinition plugin : plugins) {
             if (PluginDefinition.isIceberg(plugin.config())) {
                 throw new IllegalArgumentException(plugin
                         + ": its offsets do not show when its tables have the records; run without --exit-at-end");
-            }
-            if (plugin.isSource()) {
-                throw new IllegalArgumentException(
-                        plugin + ": a source of Kafka Connect has no end; run without --exit-at-end");
             }
         }
         return new PipelineParts(

@@ -15,12 +15,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topics what a source writes, or what a sink reads by name
  * @param config the settings for Kafka Connect, with their placeholders
+ * @param quietMs in a run that ends, a source is stopped when its topics have not grown for this time
  */
 public record PluginDefinition(
-        String pipeline, String name, boolean isSource, List<String> topics, Map<String, String> config) {
+        String pipeline, String name, boolean isSource, List<String> topics, Map<String, String> config, long quietMs) {
     public static final String CLASS = "connector.class";
     public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final String WRITES = "writes";
+    private static final String QUIET = "end.quiet.ms";
+    private static final String DEFAULT_QUIET_MS = "30000";
     private static final String REGEX = "topics.regex";
     private static final String GROUP = "consumer.override.group.id";
 
@@ -52,7 +55,12 @@ public record PluginDefinition(
             throw new IllegalArgumentException(
                     isSource ? WRITES + " is missing; list the topics that the plugin writes" : "topics is missing");
         }
-        return new PluginDefinition(pipeline, name, isSource, topics, Map.copyOf(config));
+        String quietMs = Objects.requireNonNullElse(isSource ? config.remove(QUIET) : null, DEFAULT_QUIET_MS);
+        if (!quietMs.strip().matches("[1-9]\\d{0,11}")) {
+            throw new IllegalArgumentException(QUIET + "=" + quietMs + ": expected a whole number of ms, at least 1");
+        }
+        return new PluginDefinition(
+                pipeline, name, isSource, topics, Map.copyOf(config), Long.parseLong(quietMs.strip()));
     }
 
     /** Returns the topics that a sink with these settings names, and the existing ones that its pattern selects. */

@@ -46,6 +46,9 @@ public interface PluginWorker {
     /** Stores the declared connectors and joins the other workers. Returns when requests are served. */
     void start() throws Exception;
 
+    /** Blocks until each declared source has been {@linkplain PluginDefinition#quietMs quiet}, and has been stopped. */
+    void endSources() throws Exception;
+
     /** Blocks until the declared sinks have committed all records that their topics have now. */
     void drain() throws Exception;
 

@@ -73,7 +73,8 @@ final class DeclaredConnectors implements AutoCloseable {
         }
     }
 
-    private String problemOf(PluginDefinition connector) throws InterruptedException {
+    /** Returns what the plugin finds wrong with a connector, or an empty text. */
+    String problemOf(PluginDefinition connector) throws InterruptedException {
         if (herder.connectorType(connector.config()).toString().equals(connector.isSource() ? "sink" : "source")) {
             return PluginDefinition.system(connector.config())
                     + " copies in the other direction; exchange source. and sink.";

@@ -10,12 +10,16 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.json.JsonConverterConfig;
 import org.apache.kafka.connect.runtime.SessionKey;
+import org.apache.kafka.connect.runtime.TargetState;
+import org.apache.kafka.connect.runtime.TaskStatus;
 import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.WorkerConfig;
 import org.apache.kafka.connect.runtime.WorkerConfigTransformer;
@@ -48,6 +52,8 @@ import org.jspecify.annotations.Nullable;
 final class Herder extends DistributedHerder {
     private final PluginWorker.Context context;
     private final OffsetBackingStore offsets;
+    private final Set<ConnectorTaskId> startedTasks = ConcurrentHashMap.newKeySet();
+    private final Set<String> endedSources = ConcurrentHashMap.newKeySet();
 
     private record Stores(ConfigBackingStore configs, OffsetBackingStore offsets, StatusBackingStore statuses) {}
 
@@ -131,6 +137,34 @@ final class Herder extends DistributedHerder {
         }
     }
 
+    /** Returns true if a connector has tasks, and all of them have started. */
+    boolean isRunning(String connector) {
+        List<ConnectorTaskId> tasks = configs().tasks(connector);
+        return !tasks.isEmpty() && tasks.stream().allMatch(this::isRunning);
+    }
+
+    /** The stored status of a task that starts here can be that of an earlier process. */
+    private boolean isRunning(ConnectorTaskId task) {
+        if (worker.taskIds().contains(task)) {
+            return startedTasks.contains(task);
+        }
+        TaskStatus status = statusBackingStore.get(task);
+        return status != null
+                && status.state() == TaskStatus.State.RUNNING
+                && !status.workerId().equals(workerId());
+    }
+
+    /**
+     * Commits and stops the tasks of a source in this worker, and pauses those that come here later. Nothing of this is
+     * stored: the next run starts the source as usual, and other workers that wait for its end still see it running.
+     */
+    void end(String source) {
+        endedSources.add(source);
+        worker.stopAndAwaitTasks(worker.taskIds().stream()
+                .filter(task -> task.connector().equals(source))
+                .toList());
+    }
+
     @Override
     public void validateConnectorConfig(Map<String, String> config, Callback<ConfigInfos> callback, boolean isLogged) {
         try {
@@ -187,7 +221,27 @@ final class Herder extends DistributedHerder {
         if (config != null && PluginDefinition.isIceberg(config)) {
             IcebergCoordinator.setFirstOffsets(worker.config().originals(), config);
         }
+        if (endedSources.contains(task.connector())) {
+            // The task has not polled yet.
+            worker.setTargetState(task.connector(), TargetState.PAUSED, (failure, state) -> {});
+        }
+        startedTasks.add(task);
         super.onStartup(task);
+    }
+
+    @Override
+    public void onPause(ConnectorTaskId task) {
+        if (!endedSources.contains(task.connector())) {
+            super.onPause(task);
+        }
+    }
+
+    @Override
+    public void onShutdown(ConnectorTaskId task) {
+        startedTasks.remove(task);
+        if (!endedSources.contains(task.connector())) {
+            super.onShutdown(task);
+        }
     }
 
     @Override
@@ -224,6 +278,7 @@ final class Herder extends DistributedHerder {
 
     @Override
     public void onFailure(ConnectorTaskId task, Throwable cause) {
+        startedTasks.remove(task);
         super.onFailure(task, withoutSecrets(cause));
         context.listener().onConnectorFailure(task.connector(), cause);
     }

@@ -88,6 +88,12 @@ public final class HostedWorker implements PluginWorker {
     }
 
     @Override
+    public void endSources() throws ExecutionException, InterruptedException {
+        Parts open = Objects.requireNonNull(parts);
+        open.monitor.endSources(open.declared);
+    }
+
+    @Override
     public void drain() throws ExecutionException, InterruptedException {
         Objects.requireNonNull(parts).monitor.drain();
     }

@@ -77,8 +77,31 @@ final class Monitor implements AutoCloseable {
         return lags;
     }
 
+    void endSources(DeclaredConnectors declared) throws ExecutionException, InterruptedException {
+        List<SourceEnd> running = new ArrayList<>();
+        declared(true).forEach(source -> running.add(new SourceEnd(source, herder, sinks, declared, nowMs())));
+        while (!running.isEmpty()) {
+            Thread.sleep(DRAIN_CHECK_MS);
+            for (SourceEnd source : List.copyOf(running)) {
+                if (source.stopIfQuiet(nowMs())) {
+                    running.remove(source);
+                }
+            }
+        }
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private List<PluginDefinition> declared(boolean isSource) {
+        return context.declared().stream()
+                .filter(each -> each.isSource() == isSource)
+                .toList();
+    }
+
     void drain() throws ExecutionException, InterruptedException {
-        for (PluginDefinition sink : context.declared()) {
+        for (PluginDefinition sink : declared(false)) {
             // Records that arrive later do not delay the end.
             var first = sinks.measure(sink.config());
             for (int checks = 1; sinks.isBehind(sink.config(), first); checks++) {

@@ -66,16 +66,22 @@ final class SinkLags implements AutoCloseable {
         var committed = admin.listConsumerGroupOffsets(PluginDefinition.groupOfSink(sink))
                 .partitionsToOffsetAndMetadata()
                 .get();
-        Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
-        partitionsOf(topics, admin).forEach(partition -> latest.put(partition, OffsetSpec.latest()));
         Map<TopicPartition, Position> positions = new HashMap<>();
-        admin.listOffsets(latest).all().get().forEach((partition, end) -> {
+        ends(topics).forEach((partition, end) -> {
             OffsetAndMetadata next = committed.get(partition);
-            positions.put(
-                    partition, new Position(next == null ? 0 : next.offset(), InputLags.UNKNOWN_TIME, end.offset()));
+            positions.put(partition, new Position(next == null ? 0 : next.offset(), InputLags.UNKNOWN_TIME, end));
         });
         skipToRecords(positions);
         return positions;
+    }
+
+    /** Returns the end offsets, which include the records of open transactions. */
+    Map<TopicPartition, Long> ends(List<String> topics) throws ExecutionException, InterruptedException {
+        Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
+        partitionsOf(topics, admin).forEach(partition -> latest.put(partition, OffsetSpec.latest()));
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        admin.listOffsets(latest).all().get().forEach((partition, end) -> ends.put(partition, end.offset()));
+        return ends;
     }
 
     /** Returns true if a sink has not committed all records that existed at an earlier measurement. */

@@ -157,7 +157,7 @@ class PipelineIT extends WithPlugins {
 
     @ParameterizedTest
     @CsvSource({
-        "--exit-at-end, source.in: a source of Kafka Connect has no end",
+        "--set source.in.end.quiet.ms=0, source.in.end.quiet.ms=0: expected a whole number",
         "--exit-at-end --set source.in.connector.class=IcebergSink, its offsets do not show when",
         "--set source.in.writes=, source.in.writes is missing",
         "--set sink.out.file=${env:NOT_SET}, the environment variable NOT_SET is not set",

@@ -38,16 +38,22 @@ class PostgresSampleIT {
 
     @Test
     void theTablesAreEqualAfterTwoKills() throws Exception {
-        run(2);
+        run(2, false);
     }
 
     @Test
     @Tag("soak")
     void theTablesAreEqualAfterTenKills() throws Exception {
-        run(10);
+        run(10, false);
     }
 
-    private void run(int kills) throws Exception {
+    @Test
+    @Tag("soak")
+    void theTablesAreEqualAtTheEndOfARun() throws Exception {
+        run(0, true);
+    }
+
+    private void run(int kills, boolean isEnded) throws Exception {
         List<String> blocks = Pattern.compile("(?s)```sh\n(.*?)\n```")
                 .matcher(Files.readString(SAMPLES.resolve("postgres/README.md")))
                 .results()
@@ -102,6 +108,12 @@ class PostgresSampleIT {
                         .hasSizeGreaterThan((int) nextOrder)
                         .doesNotHaveDuplicates();
                 pipeline.stop();
+                if (isEnded) {
+                    change(shop);
+                    machine.start(run + " --exit-at-end --set source.shop.end.quiet.ms=5000")
+                            .awaitExit(0);
+                    assertThat(rows(reports, REPORT)).isEqualTo(rows(shop, JOIN));
+                }
             }
         }
     }

@@ -57,7 +57,10 @@ public final class TestPlugins {
         return IntStream.range(0, count).mapToObj(Integer::toString).toList();
     }
 
-    /** Writes 0, 1, 2 and so on to {@code topic}, exactly once, until it has written as many as the file "count" says. */
+    /**
+     * Writes 0, 1, 2 and so on to {@code topic}, exactly once, until it has written as many as the file "count" says. Its
+     * validation fails if the file "down" exists.
+     */
     public static final class Numbers extends SourceConnector {
         private Map<String, String> settings;
 
@@ -82,6 +85,15 @@ public final class TestPlugins {
         }
 
         @Override
+        public Config validate(Map<String, String> given) {
+            Config result = super.validate(given);
+            if (Files.exists(Path.of("down"))) {
+                result.configValues().get(0).addErrorMessage("The database is down");
+            }
+            return result;
+        }
+
+        @Override
         public String version() {
             return "1";
         }
@@ -99,6 +111,10 @@ public final class TestPlugins {
         public void start(Map<String, String> settings) {
             topic = settings.get("topic");
             Map<String, Object> offset = context.offsetStorageReader().offset(PARTITION);
+            while (Files.exists(Path.of("count.locked"))) {
+                LoggerFactory.getLogger(NumbersTask.class).warn("Waiting for the lock");
+                LockSupport.parkNanos(100_000_000);
+            }
             next = offset == null ? 0 : (Long) offset.get("next");
             try {
                 // Iceberg uses this class, which kafka-clients 4.4 has moved.
