@@ -1,6 +1,5 @@
 package io.splashdam.state;
 
-import java.util.function.LongUnaryOperator;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -149,6 +149,11 @@ public final class RawStore {
      */
     public void setClock(LongUnaryOperator timeOf) {
         clock = timeOf;
+    }
+
+    /** Returns true if {@link #setClock} has been called. */
+    public boolean hasClock() {
+        return clock != null;
     }
 
     /** The history of a versioned store must reach up to its latest version. */

@@ -119,9 +119,9 @@ final class StoreSegments {
         if (usesWatermarks) {
             restore();
         } else {
- advance(store.timeOf(timeMs));
- }
- long segment = timeMs / shape.segmentMs();
+            advance(store.timeOf(timeMs));
+        }
+        long segment = timeMs / shape.segmentMs();
         if (segment < firstKept) {
             return -1;
         }
@@ -265,7 +265,9 @@ final class StoreSegments {
         }
         long minMs = streamTimeMs - shape.retentionMs();
         // A record with the timestamp of the watermark may still need the entry at this limit.
-        return usesWatermarks ? minMs : minMs + 1;
+        // So may one that extends a session, for which Kafka Streams relies on its cache.
+        boolean isLimitKept = usesWatermarks || (store.hasClock() && shape.kind() == StoreShape.Kind.SESSION);
+        return isLimitKept ? minMs : minMs + 1;
     }
 
     /** Returns the last segment that may contain entries, or -1 if there is none. */

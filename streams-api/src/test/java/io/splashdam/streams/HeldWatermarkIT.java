@@ -8,11 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.streams.Rig.Mode;
-import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
-import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KGroupedStream;
@@ -533,6 +531,4 @@ class HeldWatermarkIT {
                 .atMost(Rig.TIMEOUT)
                 .untilAsserted(() -> assertThat(app.failure()).isNull());
     }
-
-
 }

@@ -21,8 +21,8 @@ record InternalTopics(Set<String> own, Set<String> doubtful) {
             + "|subscription-(registration|response)-topic|SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic)");
 
     /** The names after the application id that users do not choose for their own topics. */
-    private static final Pattern GENERATED = Pattern.compile("(KSTREAM|KTABLE|COGROUPKSTREAM)-.*"
-            + "|[^-]+-(repartition|subscription-(registration|response)-topic)");
+    private static final Pattern GENERATED = Pattern.compile(
+            "(KSTREAM|KTABLE|COGROUPKSTREAM)-.*" + "|[^-]+-(repartition|subscription-(registration|response)-topic)");
 
     /** A name after the application id that cannot contain the rest of a longer id. */
     private static final Pattern OF_NAMED_STORE = Pattern.compile("[^-]+-changelog");

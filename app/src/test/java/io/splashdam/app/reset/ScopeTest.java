@@ -68,9 +68,7 @@ class ScopeTest {
 
         assertThat(shorter.own())
                 .containsExactlyInAnyOrder(
-                        "a-KSTREAM-MAP-0000000001-repartition",
-                        "a-store-definitions",
-                        "a-b-own-changelog");
+                        "a-KSTREAM-MAP-0000000001-repartition", "a-store-definitions", "a-b-own-changelog");
         assertThat(shorter.doubtful()).containsExactly("a-b-y-changelog", "a-c-x-changelog", "a-x-changelog");
         assertThat(longer.own()).containsExactly("a-b-store-definitions", "a-b-x-changelog");
         assertThat(longer.doubtful()).containsExactly("a-b-y-changelog");

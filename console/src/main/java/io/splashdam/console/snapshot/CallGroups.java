@@ -78,9 +78,7 @@ final class CallGroups {
 
     /** These nodes have no function of the application. */
     private static boolean servesParent(Node node) {
-        return node.method().equals("stream")
-                
-                || methodOf(node).equals("toStream");
+        return node.method().equals("stream") || methodOf(node).equals("toStream");
     }
 
     private static boolean isSameCall(Node parent, Node child) {

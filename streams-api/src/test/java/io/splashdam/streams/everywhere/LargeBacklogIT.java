@@ -76,14 +76,19 @@ class LargeBacklogIT {
             Process fast = start("fast", bootstrap, FAST_NS);
             Process slow = start("slow", bootstrap, SLOW_NS);
             await().atMost(PROGRESS_TIMEOUT)
-                    .untilAsserted(() -> assertThat(temp.resolve("slow.log")).content().contains(UNDER_WAY));
+                    .untilAsserted(
+                            () -> assertThat(temp.resolve("slow.log")).content().contains(UNDER_WAY));
 
             slow.destroyForcibly().waitFor();
             instances.remove(slow);
-            assertThat(fast.waitFor(OUTAGE_S, TimeUnit.SECONDS)).as("has exited; see %s", temp).isFalse();
+            assertThat(fast.waitFor(OUTAGE_S, TimeUnit.SECONDS))
+                    .as("has exited; see %s", temp)
+                    .isFalse();
             start("slow", bootstrap, SLOW_NS);
 
-            assertThat(awaitCounts(bootstrap).equals(expected)).as("each count is exact").isTrue();
+            assertThat(awaitCounts(bootstrap).equals(expected))
+                    .as("each count is exact")
+                    .isTrue();
             System.out.printf("%,d records in %d s%n", RECORDS, (System.nanoTime() - beginNs) / 1_000_000_000);
         }
     }
@@ -174,7 +179,8 @@ class LargeBacklogIT {
                     .groupBy((key, product) -> product, Grouped.with(text, text))
                     .windowedBy(TimeWindows.ofSizeWithNoGrace(WINDOW))
                     .count()
-                    .toStream((window, count) -> key(window.key(), window.window().start()))
+                    .toStream(
+                            (window, count) -> key(window.key(), window.window().start()))
                     .to("counts", Produced.with(text, Serdes.Long()));
             StreamsConfig config = StreamsConfig.of("large")
                     .with("bootstrap.servers", arguments[0])

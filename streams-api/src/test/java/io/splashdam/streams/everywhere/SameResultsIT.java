@@ -20,15 +20,24 @@ import io.splashdam.streams.everywhere.Shop.Price;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Joined;
+import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.Retry;
 import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.processor.PunctuationType;
+import io.splashdam.streams.processor.TimestampExtractor;
+import io.splashdam.streams.processor.api.Processor;
+import io.splashdam.streams.processor.api.ProcessorContext;
+import io.splashdam.streams.processor.api.Record;
 import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,10 +45,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterAll;
@@ -92,17 +105,10 @@ class SameResultsIT {
 
     @Test
     void windowBehindGroupByCountsAllOrders() throws Exception {
-        Map<String, Long> counts = new HashMap<>();
-        ORDERS.forEach(order -> counts.merge(order.product() + "@" + order.timeMs() / 60_000, 1L, Long::sum));
+        run(countedByMinute(builder.stream("orders", AS_ORDERS)
+                .groupBy((key, order) -> order.product(), Grouped.with(TEXT, ORDER))));
 
-        run(builder.stream("orders", AS_ORDERS)
-                .groupBy((key, order) -> order.product(), Grouped.with(TEXT, ORDER))
-                .windowedBy(TimeWindows.ofSizeWithNoGrace(MINUTE))
-                .count()
-                .toStream(
-                        (window, count) -> window.key() + "@" + window.window().start() / 60_000));
-
-        expect(counts, LAST);
+        expect(countsByMinute(order -> true), LAST);
     }
 
     @Test
@@ -173,6 +179,21 @@ class SameResultsIT {
         expect(Shop.pricesOf(ORDERS), ALL);
     }
 
+    /** Both parts would be one group of tasks with an exchange in memory, which cannot wait for itself. */
+    @Test
+    void orderMeetsItselfBehindAnOwnTopicAndARepartitioning() throws Exception {
+        String latest = id + "-latest";
+        shop.splashdam.client().createTopic(latest, Shop.PARTITIONS, Map.of("retention.ms", "-1"));
+        KStream<String, String> ids =
+                builder.stream("orders", AS_ORDERS).map((key, order) -> KeyValue.pair(order.customer(), order.id()));
+        ids.to(latest, Produced.with(TEXT, TEXT));
+
+        run(ids.join(builder.table(latest, Consumed.with(TEXT, TEXT)), KeyValue::pair, Joined.with(TEXT, TEXT, TEXT))
+                .map((customer, both) -> both));
+
+        expect(ORDERS.stream().collect(Collectors.toMap(Order::id, Order::id)), ALL);
+    }
+
     @Test
     void orderGetsThePriceOfItsTimeAfterAnAsynchronousCall() throws Exception {
         List<Order> orders = ORDERS.subList(0, 1_000);
@@ -185,6 +206,100 @@ class SameResultsIT {
         run(priced(called, builder.table(id + "-prices", AS_PRICES), null));
 
         expect(Shop.pricesOf(orders), ALL);
+    }
+
+    @Test
+    void punctuationFindsEachPauseBeforeTheRecordThatEndsIt() throws Exception {
+        // A customer orders every three minutes.
+        Map<String, String> paused = new HashMap<>();
+        long lastMs = ORDERS.get(ORDERS.size() - 1).timeMs();
+        ORDERS.stream()
+                .filter(order -> order.timeMs() < lastMs - 180_000)
+                .forEach(order -> paused.put(order.id(), "paused"));
+
+        run(builder.stream("orders", AS_ORDERS.withWatermarks(Watermarks.ascending()))
+                .selectKey((key, order) -> order.customer())
+                .repartition(Repartitioned.with(TEXT, ORDER))
+                .process(Pauses::new)
+                .filter((order, text) -> paused.containsKey(order)));
+
+        expect(paused, ALL);
+    }
+
+    /** Reports an order after which its customer has been quiet for two minutes. */
+    private static final class Pauses implements Processor<String, Order, String, String> {
+        private final Map<String, Order> latest = new HashMap<>();
+
+        @Override
+        public void init(ProcessorContext<String, String> context) {
+            context.schedule(Duration.ofSeconds(10), PunctuationType.STREAM_TIME, nowMs -> {
+                for (Order order : List.copyOf(latest.values())) {
+                    if (nowMs - order.timeMs() >= 120_000) {
+                        latest.remove(order.customer());
+                        context.forward(new Record<>(order.id(), "paused", nowMs));
+                    }
+                }
+            });
+        }
+
+        @Override
+        public void process(Record<String, Order> record) {
+            latest.put(record.key(), record.value());
+        }
+    }
+
+    @Test
+    void windowBehindAnOwnTopicWaitsForRetries() throws Exception {
+        String checked = id + "-checked";
+        shop.splashdam.client().createTopic(checked, Shop.PARTITIONS, Map.of("retention.ms", "-1"));
+        Set<String> failed = ConcurrentHashMap.newKeySet();
+        builder.stream("orders", AS_ORDERS)
+                .retry(Retry.after(Duration.ofMillis(200)), Held.with(TEXT, ORDER))
+                .map((key, order) -> {
+                    if (order.id().endsWith("07") && failed.add(order.id())) {
+                        throw new IllegalStateException("later");
+                    }
+                    return KeyValue.pair(order.product(), order);
+                })
+                .to(checked, Produced.with(TEXT, ORDER));
+
+        run(countedByMinute(builder.stream(checked, AS_ORDERS).groupByKey()));
+        endInput();
+
+        assertThat(failed).hasSize(239);
+        expect(countsByMinute(order -> true), LAST);
+    }
+
+    @Test
+    void recordOfNextYearMakesNoOtherLate() throws Exception {
+        long nextYearMs = System.currentTimeMillis() + Duration.ofDays(365).toMillis();
+        TimestampExtractor times = (record, before) -> record.key().equals("o100") ? nextYearMs : record.timestamp();
+
+        run(countedByMinute(
+                builder.stream("orders", AS_ORDERS.withTimestampExtractor(times).withWatermarks(Watermarks.ascending()))
+                        .filter((key, order) -> !key.equals("o100"))
+                        .groupBy((key, order) -> order.product(), Grouped.with(TEXT, ORDER))));
+
+        expect(countsByMinute(order -> !order.id().equals("o100")), LAST);
+    }
+
+    private static Map<String, Long> countsByMinute(Predicate<Order> isCounted) {
+        return ORDERS.stream()
+                .filter(isCounted)
+                .collect(Collectors.groupingBy(
+                        order -> byMinute(order.product(), order.timeMs()), Collectors.counting()));
+    }
+
+    private static KStream<String, Long> countedByMinute(KGroupedStream<String, Order> byProduct) {
+        return byProduct
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(MINUTE))
+                .count()
+                .toStream((window, count) ->
+                        byMinute(window.key(), window.window().start()));
+    }
+
+    private static String byMinute(String product, long timeMs) {
+        return product + "@" + timeMs / MINUTE.toMillis();
     }
 
     private KStream<String, Order> byProduct(Consumed<String, Order> consumed) {

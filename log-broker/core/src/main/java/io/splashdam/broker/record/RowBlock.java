@@ -47,7 +47,7 @@ public final class RowBlock {
         ROWS(1),
         /** Rows whose values are null or empty, because no operator reads them. */
         ROWS_WITHOUT_VALUES(2),
-        
+
         /** Like {@link #ROWS}, of one task and with their positions (ADR 97). */
         ORDERED_ROWS(4),
         ORDERED_ROWS_WITHOUT_VALUES(5);
@@ -136,13 +136,9 @@ public final class RowBlock {
         return stampLength;
     }
 
-
-
-
-
     /** Moves to the next row. Returns false if there is none. */
     public boolean nextRow() {
-        if ( reader.position() == end) {
+        if (reader.position() == end) {
             return false;
         }
         if (++rows > MAX_ROWS) {
@@ -164,8 +160,7 @@ public final class RowBlock {
     private void readStamp() {
         int length = reader.readLength();
         if (length > end - reader.position()) {
-            throw new MalformedBatchException(
-                    "Expected a stamp within its block, but it has " + length + " numbers");
+            throw new MalformedBatchException("Expected a stamp within its block, but it has " + length + " numbers");
         }
         stamp = length > stamp.length ? Arrays.copyOf(stamp, length) : stamp;
         for (int i = 0; i < length; i++) {

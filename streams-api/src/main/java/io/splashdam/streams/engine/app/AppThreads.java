@@ -119,7 +119,7 @@ public final class AppThreads {
         changes.verify();
         context.chosenExchange().set(changes.exchange());
         boolean isInGroup = context.isInGroup(topology);
-        
+
         StateDirectory opened = Objects.requireNonNull(directory);
         AppStores openStores = openStores(opened);
         if (!topology.globals().isEmpty()) {

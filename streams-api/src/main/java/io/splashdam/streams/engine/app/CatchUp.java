@@ -1,8 +1,5 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CountDownLatch;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.runtime.EndOffsetCheck;
@@ -11,11 +8,14 @@ import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** Waits until an instance has processed the records that its source topics contain. Thread-safe. */
 public record CatchUp(Lifecycle app) {
@@ -45,7 +45,9 @@ public record CatchUp(Lifecycle app) {
             if (previous != null && next.hasSameEnds(previous) && (!hasWatermarks || round >= between.size())) {
                 break;
             }
-            if (!awaitCommitted(next, deadlineNs) || (hasWatermarks && !awaitTime(deadlineNs)) || (round >= between.size() && System.nanoTime() - deadlineNs > 0)) {
+            if (!awaitCommitted(next, deadlineNs)
+                    || (hasWatermarks && !awaitTime(deadlineNs))
+                    || (round >= between.size() && System.nanoTime() - deadlineNs > 0)) {
                 return false;
             }
             previous = next;

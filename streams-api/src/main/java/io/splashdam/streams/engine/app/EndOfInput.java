@@ -66,8 +66,7 @@ public final class EndOfInput {
         for (SubTopology part : upstream.writersFirst(parts)) {
             for (int i = 0; i < part.nodes().size(); i++) {
                 if (part.nodes().get(i) instanceof ProcessorNode node
-                        && !node.stores().isEmpty()
-                        ) {
+                        && !node.stores().isEmpty()) {
                     steps.add(new Step(part.id(), node.name(), i + 1, awaited.contains(node.name())));
                 }
             }

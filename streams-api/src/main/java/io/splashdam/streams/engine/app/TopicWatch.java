@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -63,11 +64,18 @@ final class TopicWatch implements AutoCloseable {
         this.config = context.settings();
         this.logClient = context.logClient();
         this.exchange = context.exchange();
-        this.pipeline = context.pipeline().get();
+        this.pipeline = Objects.requireNonNull(context.pipeline().get());
         this.intervalMs = config.topicCheckIntervalMs();
         this.onChange = onChange;
         this.firstPartitions = partitions(topology, topology.subTopologies());
         this.plan = plan(topology, firstPartitions);
+        plan.tasks()
+                .order()
+                .gaps()
+                .forEach(gap -> log.warn(
+                        "Application {}: results can depend on which partition or instance is faster, because {} (docs/time.md)",
+                        config.applicationId(),
+                        gap));
         this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");
         thread.setDaemon(true);
     }

@@ -7,8 +7,6 @@ import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.Profile;
-import io.splashdam.streams.engine.topology.Upstream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +44,7 @@ public final class ChangeCheck {
         this.settings = settings;
         this.logClient = logClient;
         this.names = StateNames.of(settings);
-        
+
         compare(topology);
         if (!plan.conflicts().isEmpty()) {
             // Another instance may have created its topics after they were listed.
@@ -137,8 +135,8 @@ public final class ChangeCheck {
                             + " is behind a repartitioning that would lose the order of time. To share its tasks, set exchange=packed",
                     applicationId);
         }
-        // Programs for Kafka Streams have never had this order.
-        String effect = Profile.isKafkaStreams() ? "" : exchange.effectOnJoins();
+        // Programs for Kafka Streams have never had this order, and processing.order=arrival gives it up.
+        String effect = settings.text("processing.order").equals("arrival") ? "" : exchange.effectOnJoins();
         if (!effect.isEmpty()) {
             log.warn("Application {}: exchange={} {}", applicationId, exchange(), effect);
         }

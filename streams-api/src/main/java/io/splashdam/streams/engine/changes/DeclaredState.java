@@ -1,15 +1,13 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.time.OrderPlan;
-import java.util.function.Predicate;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.StoreTypes;
 import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -25,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
@@ -72,8 +71,9 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         for (String name : topology.storeNames()) {
             for (SubTopology part : topology.subTopologies()) {
                 part.stores().stream()
-                        .filter(spec -> spec.name().equals(name) && !isExpiryIndex(spec) )
-                        .forEach(spec -> stores.add(store(topology, part, spec, stores.size(), settings, exchange, isUnordered)));
+                        .filter(spec -> spec.name().equals(name) && !isExpiryIndex(spec))
+                        .forEach(spec -> stores.add(
+                                store(topology, part, spec, stores.size(), settings, exchange, isUnordered)));
             }
         }
         StateNames names = StateNames.of(settings);
@@ -126,8 +126,6 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         return store.type() instanceof StoreType.Companion of && store.name().equals(of.store() + EXPIRY);
     }
 
-
-
     private static Stream<ProcessorNode> users(SubTopology part, String store) {
         return part.nodes().stream()
                 .flatMap(node -> node instanceof ProcessorNode processor ? Stream.of(processor) : Stream.empty())
@@ -139,7 +137,9 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             SubTopology part,
             StoreSpec spec,
             int position,
-            AppSettings settings, Exchange exchange, Predicate<String> isUnordered) {
+            AppSettings settings,
+            Exchange exchange,
+            Predicate<String> isUnordered) {
         CallSite call = topology.storeCallSite(spec.name()).orElse(null);
         // A join only reads the stores that other calls have added.
         List<ProcessorNode> writers = users(part, spec.name())
@@ -159,9 +159,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         fields.put(StoreDefinition.SUB_TOPOLOGY, spec.isLogged() ? "" : String.valueOf(part.id()));
         List<String> unordered = topology.storeSerdes(spec.name()).windows().isEmpty()
                 ? List.of()
-                : topics(sources)
-                        .filter(isUnordered)
-                        .toList();
+                : topics(sources).filter(isUnordered).toList();
         if (!unordered.isEmpty()) {
             fields.put(StoreDefinition.EXCHANGE, exchange.toString());
         }

@@ -1,18 +1,18 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
-import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.RepartitionOffsets;
 import io.splashdam.streams.engine.runtime.StartFailure;
-import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.RequiredSerdes;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
+import io.splashdam.streams.engine.topology.Upstream;
+import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,11 +73,24 @@ final class ExchangeCheck {
     /** A program that moves from a single node to a cluster must keep its results. */
     private Exchange ofNewApplication(AppSettings settings) {
         Exchange byDefault = logClient.defaultExchange();
+        if (byDefault == Exchange.LOCAL && ordersMoreThanLocal()) {
+            return Exchange.PACKED;
+        }
         boolean needsOrder = byDefault.hasTopics()
                 && logClient.host() != null
                 && (stores(settings).anyMatch(store -> !store.unordered().isEmpty())
                         || !unorderedJoins(Exchange.PACKED).isEmpty());
         return needsOrder ? Exchange.LOCAL : byDefault;
+    }
+
+    /** Tasks that exchange records in memory cannot wait for an own topic between them. */
+    private boolean ordersMoreThanLocal() {
+        return !topology.repartitions().isEmpty()
+                && settings.keepsOrder(Exchange.PACKED, topology)
+                && !OrderPlan.alone(applicationId, true, topology)
+                        .mergedTopics()
+                        .containsAll(
+                                OrderPlan.alone(applicationId, false, topology).mergedTopics());
     }
 
     private Stream<DeclaredState.Store> stores(AppSettings settings) {
@@ -94,7 +107,8 @@ final class ExchangeCheck {
         }
         Set<Integer> watermarked = WatermarkedSubTopologies.of(topology);
         if (exchange == Exchange.TOPIC && !watermarked.isEmpty()) {
-            throw new StartFailure("With exchange=topic, watermarks do not pass the repartition topics " + repartitions().toList() + "; set exchange=packed");
+            throw new StartFailure("With exchange=topic, watermarks do not pass the repartition topics "
+                    + repartitions().toList() + "; set exchange=packed");
         }
         if (exchange == Exchange.PACKED && logClient.hasOwnPartitioner()) {
             throw new StartFailure(
@@ -122,7 +136,8 @@ final class ExchangeCheck {
     private boolean isWrittenBy(Set<Integer> parts, String topic) {
         return topology.subTopologies().stream()
                 .filter(part -> parts.contains(part.id()))
-                .anyMatch(part -> part.sinks().stream().anyMatch(sink -> sink.topic().equals(topic)));
+                .anyMatch(part ->
+                        part.sinks().stream().anyMatch(sink -> sink.topic().equals(topic)));
     }
 
     /** The reader of a topic that leads back learns too late what is held before that topic. */

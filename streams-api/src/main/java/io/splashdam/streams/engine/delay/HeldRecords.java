@@ -85,7 +85,7 @@ final class HeldRecords {
         // An earlier run may have left records in the store.
         this.callMs = context.progress().wallClockMs();
         this.call = punctuations.byWallClockFrom(name, callMs, 1, this::release);
-        context.clock().declareHeld( this::oldestMs);
+        context.clock().declareHeld(this::oldestMs);
     }
 
     private long oldestMs() {

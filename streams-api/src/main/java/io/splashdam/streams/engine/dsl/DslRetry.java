@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.dsl;
 
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.delay.Retrying;
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncMapper;
@@ -86,12 +85,7 @@ final class DslRetry<K, V> implements RetriedKStream<K, V> {
         String letters = how.deadLetterTopic();
         Retrying.RetryPolicy plan = new Retrying.RetryPolicy(
                 how.pauses().stream().map(Duration::toMillis).toList(), how.isRetried(), letters != null);
-        graph.addHolding(
-                name,
-                parent,
-                held,
-                store -> Retrying.of(store, held.keySerde(), held.valueSerde(), plan)
-                        );
+        graph.addHolding(name, parent, held, store -> Retrying.of(store, held.keySerde(), held.valueSerde(), plan));
         if (letters != null) {
             graph.add(new SinkNode(
                     name + Retrying.NODE_SUFFIX,

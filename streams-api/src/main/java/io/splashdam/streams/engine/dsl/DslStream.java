@@ -17,7 +17,6 @@ import io.splashdam.streams.engine.operator.SelectKey;
 import io.splashdam.streams.engine.processor.ProcessorOperator;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SinkTopicExtractor;
@@ -436,11 +435,7 @@ public final class DslStream<K, V> implements KStream<K, V> {
     private KStream<K, V> delay(Held<K, V> held, Delay.DueTimeExtractor due) {
         Held<K, V> how = held.orElse(keySerde, valueSerde);
         String name = graph.name(how.named(), "KSTREAM-DELAY-");
-        graph.addHolding(
-                name,
-                node,
-                how,
-                store -> Delay.of(store, how.keySerde(), how.valueSerde(), due));
+        graph.addHolding(name, node, how, store -> Delay.of(store, how.keySerde(), how.valueSerde(), due));
         return new DslStream<>(graph, name, how.keySerde(), how.valueSerde(), hasNewKeys);
     }
 

@@ -39,12 +39,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /** Adds nodes and numbers those without a name, as Kafka Streams numbers them. Owned by the thread that builds. */
@@ -56,7 +54,7 @@ public final class Graph {
     private final TopologyBuilder builder = new TopologyBuilder();
     private final ProcessorWrapping wrapping;
     private final Map<Object, SourceNode> streamSources = new HashMap<>(); // by their topics, or what makes a pattern
- // of sources with watermarks
+    // of sources with watermarks
 
     private final Map<String, AddedStore> added = new HashMap<>();
 
@@ -167,8 +165,6 @@ public final class Graph {
         return present.name();
     }
 
-
-
     void addProcessor(String name, String parent, OperatorSpec operator) {
         add(new ProcessorNode(name, List.of(parent), operator, List.of()));
     }
@@ -193,7 +189,10 @@ public final class Graph {
                 StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde())
                         .withRelease(StoreSerdes.Release.BY_WALL_CLOCK));
         builder.add(new ProcessorNode(
-                name, List.of(parent), operator.apply(store).withOrderUse(OperatorSpec.OrderUse.DELAYS), List.of(store)));
+                name,
+                List.of(parent),
+                operator.apply(store).withOrderUse(OperatorSpec.OrderUse.DELAYS),
+                List.of(store)));
     }
 
     /** Adds a store, once even where several processors bring the same one. */

@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.exchange;
 
-import io.splashdam.streams.engine.time.Stamp;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.Stamp;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
@@ -26,8 +26,6 @@ final class BlockBuilder {
     private final Position lastStamp = new Position();
     private long lastTimestampMs;
     private int rows;
-
-    
 
     BlockBuilder(boolean hasValues) {
         this(hasValues ? RowBlock.Kind.ROWS : RowBlock.Kind.ROWS_WITHOUT_VALUES, 0, null);

@@ -35,8 +35,7 @@ public final class PackedOutputs implements Outputs {
     @Override
     public Outputs.TopicOutput topic(String topic, long writer, Stamp stamp) {
         boolean withValues = hasValues.getOrDefault(topic, true);
-        PackedTopic packed =
-                new PackedTopic(outputs.topic(topic), () -> new BlockBuilder(withValues, writer, stamp));
+        PackedTopic packed = new PackedTopic(outputs.topic(topic), () -> new BlockBuilder(withValues, writer, stamp));
         ofWriters.put(new Writer(topic, writer), packed);
         return packed;
     }

@@ -104,8 +104,6 @@ final class PackedTopic implements Outputs.TopicOutput {
         Arrays.fill(blocks, null);
     }
 
-
-
     private void send(int partition) {
         BlockBuilder block = blocks[partition];
         if (block != null && block.rows() > 0) {

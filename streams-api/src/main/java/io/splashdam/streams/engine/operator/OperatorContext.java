@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.SharedStore;
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.Sequencer;
 import java.io.File;
 import java.util.Map;

@@ -18,8 +18,6 @@ public interface OperatorFactory extends OperatorSpec {
         }
     }
 
-
-
     /** Returns a factory for operators that never run the user's code. */
     static OperatorFactory withoutUserCode(OperatorFactory plain) {
         return new OperatorFactory() {

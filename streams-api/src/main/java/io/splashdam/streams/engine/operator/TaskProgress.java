@@ -1,15 +1,12 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.streams.engine.time.TaskClock;
-import io.splashdam.streams.engine.time.CombinedWatermark;
-import io.splashdam.streams.engine.time.HeldTimes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the progress of a task: its stream time, the wall clock, and its dropped records.
@@ -60,7 +57,7 @@ public final class TaskProgress {
      * {@link #NONE} before the first record.
      */
     public long streamTimeMs() {
- return usesWatermarks() ? clock.earliestMs() : streamTimeMs;
+        return usesWatermarks() ? clock.earliestMs() : streamTimeMs;
     }
 
     /** Returns the stream time that a node sees. Nodes behind asynchronous calls or held records, or with watermarks have their own. */
@@ -78,18 +75,10 @@ public final class TaskProgress {
         }
     }
 
-
-
-
-
     /** Gives a node a time of its own. */
     public void setStreamTime(String node, long timeMs) {
         nodeTimesMs.put(node, timeMs);
     }
-
-
-
-
 
     /** Continues from the times in the metadata of a committed offset. The task's commits will have metadata too. */
     public void resume(long partitionTimeMs, Map<String, Long> committedEmittedMs) {

@@ -139,7 +139,10 @@ final class ConnectedTasks {
 
     /** Returns true if workers may run the stateless tasks. */
     boolean allowsWorkers() {
-        return isExchanging && !hasSeveralInputs && clock == null && queues.stream().noneMatch(InputQueue::isSplit);
+        return isExchanging
+                && !hasSeveralInputs
+                && clock == null
+                && queues.stream().noneMatch(InputQueue::isSplit);
     }
 
     /**

@@ -32,8 +32,6 @@ final class DeferredWork {
         return true;
     }
 
-
-
     /** Forwards the records whose calls have completed. */
     void forwardReady(Runnable drainLocalPartitions) {
         boolean hasForwarded = !tasks.isEmpty();

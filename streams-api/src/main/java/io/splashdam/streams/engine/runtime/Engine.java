@@ -1,15 +1,14 @@
 package io.splashdam.streams.engine.runtime;
 
-import java.util.function.BooleanSupplier;
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
-import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -80,8 +80,11 @@ public final class Engine implements AutoCloseable {
         this.logClient = logClient;
         this.transaction = transaction;
         this.stores = stores;
-        if (taskPlan.order().equals(OrderPlan.ARRIVAL) && !WatermarkedSubTopologies.of(topology).isEmpty()) {
-            taskPlan = taskPlan.withOrder(OrderPlan.alone(config.applicationId(), config.exchange() == Exchange.LOCAL, topology), logClient::partitionCount);
+        if (taskPlan.order().equals(OrderPlan.ARRIVAL)
+                && !WatermarkedSubTopologies.of(topology).isEmpty()) {
+            taskPlan = taskPlan.withOrder(
+                    OrderPlan.alone(config.applicationId(), config.exchange() == Exchange.LOCAL, topology),
+                    logClient::partitionCount);
         }
         this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);

@@ -164,7 +164,9 @@ final class GroupClock {
         for (Output output : outputs) {
             boolean isIdle = output.task.clock().isIdle();
             times.merge(
-                    output.key, new WriterTime(output.sink.watermarkMs(), isIdle, output.sink.heldMs()), WriterTime::and);
+                    output.key,
+                    new WriterTime(output.sink.watermarkMs(), isIdle, output.sink.heldMs()),
+                    WriterTime::and);
         }
         times.values().removeIf(WriterTime.UNKNOWN::equals);
         return times;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.time.PartitionWatermark;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.time.CombinedWatermark;
+import io.splashdam.streams.engine.time.PartitionWatermark;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.HashMap;
@@ -73,8 +73,7 @@ final class IdlePartitions {
         Progress progress = quiet.isEmpty() ? null : awaitProgress();
         if (progress != null) {
             combine(progress, queues, nowMs);
-            quiet.forEach(
-                    queue -> watermarkOf(queue).follow(combined.watermarkMs()));
+            quiet.forEach(queue -> watermarkOf(queue).follow(combined.watermarkMs()));
         }
     }
 
@@ -130,7 +129,8 @@ final class IdlePartitions {
             });
             InputQueue own = queues.get(partition);
             if (own != null) {
-                watermark.onRead(watermarkOf(own).latestMs(), isRead ? watermarkOf(own).lastReadMs() : nowMs);
+                watermark.onRead(
+                        watermarkOf(own).latestMs(), isRead ? watermarkOf(own).lastReadMs() : nowMs);
             } else if (!isRead || !Objects.equals(progress.offsets().get(partition), lastOffsets.get(partition))) {
                 CommitMetadata times = CommitMetadata.decode(progress.metadata().getOrDefault(partition, ""));
                 watermark.onRead(times.partitionTimeMs(), nowMs);

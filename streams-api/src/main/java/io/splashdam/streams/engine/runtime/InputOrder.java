@@ -50,6 +50,9 @@ record InputOrder(
         // The offsets of different writers interleave by chance, so each writer is a source of its own.
         String name = writer == PositionHeader.NO_WRITER ? partition.topic() : partition.topic() + " " + writer;
         return new PositionRule.OfSource(
-                Position.source(name, partition.partition(), kind == Kind.TABLE), application, writer != PositionHeader.NO_WRITER, isFuture);
+                Position.source(name, partition.partition(), kind == Kind.TABLE),
+                application,
+                writer != PositionHeader.NO_WRITER,
+                isFuture);
     }
 }

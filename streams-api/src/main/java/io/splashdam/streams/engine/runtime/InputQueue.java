@@ -1,25 +1,23 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.kstream.Watermarks;
-import io.splashdam.streams.engine.time.WriterTime;
-import io.splashdam.streams.engine.time.PartitionWatermark;
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.broker.record.RowBlock;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
-import io.splashdam.streams.engine.time.Promise;
 import io.splashdam.streams.engine.time.MergeState;
+import io.splashdam.streams.engine.time.PartitionWatermark;
 import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.Promise;
+import io.splashdam.streams.engine.time.WriterTime;
+import io.splashdam.streams.kstream.Watermarks;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -359,7 +357,7 @@ final class InputQueue {
         InputProgress taken = progress;
         progress = new InputProgress();
         taken.advance(position());
-        
+
         endMark = isOfEarlierEnd && taken.count() > 0 ? 0 : endMark;
         reading.lags().advance(partition(), position(), first.nextLogTimestampMs(taken.maxTimestampMs()));
         return taken;

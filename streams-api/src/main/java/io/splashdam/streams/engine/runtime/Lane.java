@@ -1,18 +1,17 @@
 package io.splashdam.streams.engine.runtime;
 
-import java.util.Objects;
-import io.splashdam.streams.engine.time.WriterClock;
-import io.splashdam.streams.engine.time.Stamp;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.TaskInput;
-import io.splashdam.streams.engine.time.Frontier;
 import io.splashdam.streams.engine.time.Merge;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.Stamp;
+import io.splashdam.streams.engine.time.WriterClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -268,7 +267,8 @@ final class Lane implements Merge.Input {
     public Position frontier(long ofRound) {
         Position promised = !isEmpty() || queue.isIdling()
                 ? Position.FIRST
-                : clock != null ? clock.onEmpty(addedOffset).frontier(ofRound)
+                : clock != null
+                        ? clock.onEmpty(addedOffset).frontier(ofRound)
                         : queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
         return rule.isMonotonic() && !queue.isIdling() ? Position.max(position, promised) : promised;
     }

@@ -1,22 +1,16 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.time.Stamp;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
-import java.util.ArrayDeque;
-import java.util.Arrays;
+import io.splashdam.streams.engine.time.Stamp;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the records of one partition by their writers. If one writer is far ahead of another, its records do not fit
@@ -36,7 +30,6 @@ final class Lanes {
 
     private final boolean isPacked;
 
-
     private final Stamp ignored = new Stamp(new Position());
 
     /** The offset at which the source continues. */
@@ -44,8 +37,6 @@ final class Lanes {
 
     /** All records before this offset have been seen, so that their writers have lanes. */
     private long seenOffset;
-
-
 
     Lanes(LongFunction<Lane> factory, boolean isPacked) {
         this.factory = factory;
@@ -102,7 +93,7 @@ final class Lanes {
         for (int index = 0; index < records.count(); index++) {
             long offset = batch.offset(index);
             Lane lane = of(writerOf(records, index));
- if ( lane.addedOffset() < cursor || offset < lane.addedOffset()) {
+            if (lane.addedOffset() < cursor || offset < lane.addedOffset()) {
                 continue;
             }
             if (lane.sizeBytes() > shareBytes) {
@@ -132,8 +123,6 @@ final class Lanes {
         RowBlock block = PackedInput.blockOf(records, index);
         return block == null ? PositionHeader.NO_WRITER : block.writer();
     }
-
-
 
     /**
      * Moves the cursor to the first record that one of some lanes lacks.

@@ -9,7 +9,6 @@ import io.splashdam.streams.engine.time.Stamp;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.function.Consumer;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +97,7 @@ final class PackedInput implements Lane.Part {
         RowBlock block = blockOf(records, index);
         if (block == null) {
             into.add(records, index);
-        
+
         } else if (block.kind().lacksValues() && input.readsValues()) {
             throw new StartFailure(rows.partition() + " has rows without values at offset " + rows.baseOffset()
                     + ", but the topology now reads values; let the earlier topology process them first");

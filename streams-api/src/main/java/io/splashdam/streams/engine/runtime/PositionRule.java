@@ -43,9 +43,9 @@ sealed interface PositionRule {
         @Override
         public void locate(Lane.Part part, int index, long timestampMs, long logicalTimeMs, Stamp into) {
             if (hasWriter) {
- part.readStamp(index, into);
- }
- long timeMs = timestampMs > logicalTimeMs && !isFuture.test(timestampMs) ? timestampMs : logicalTimeMs;
+                part.readStamp(index, into);
+            }
+            long timeMs = timestampMs > logicalTimeMs && !isFuture.test(timestampMs) ? timestampMs : logicalTimeMs;
             into.position().set(timeMs, source, part.row(index)).append(application);
         }
     }

@@ -1,13 +1,13 @@
 package io.splashdam.streams.engine.runtime;
 
-import java.time.Instant;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.metrics.InputLags;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds what the {@linkplain InputQueue queues} of a thread share. Without a source, as in a test driver, only the
@@ -67,7 +67,11 @@ final class Reading {
             log.warn(
                     "The record at offset {} of {} has the timestamp {}, which is more than timestamp.ahead.max.ms={} ahead of"
                             + " the clock. It is processed, but advances no time. Such records so far: {}",
-                    offset, partition, Instant.ofEpochMilli(timestampMs), maxAheadMs, futureRecords);
+                    offset,
+                    partition,
+                    Instant.ofEpochMilli(timestampMs),
+                    maxAheadMs,
+                    futureRecords);
         }
     }
 

@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.runtime;
 
-import java.util.stream.Stream;
-import java.util.function.BiConsumer;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.task.LocalPartitions;
@@ -17,9 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +57,7 @@ final class RecordFlow {
     private final WorkLimit workerLimit = new WorkLimit(WORKER_RESULTS_BUDGET_MS, 1, MAX_WORKER_RESULTS);
     private List<ConnectedTasks> groups = List.of();
     private List<Task> tasks = List.of();
-    
+
     /** The lanes for which records wait, by the first task that takes these records. As of the last {@link #prepareRead}. */
     private final Map<Task, List<Lane>> awaited = new HashMap<>();
 
@@ -110,23 +109,25 @@ final class RecordFlow {
     }
 
     /** Sets the tasks whose records are ordered together. */
-    void arrange(Collection<Map<Task, SubTopology>> connected, BiConsumer<ConnectedTasks, Map<Task, SubTopology>> setClock) {
+    void arrange(
+            Collection<Map<Task, SubTopology>> connected, BiConsumer<ConnectedTasks, Map<Task, SubTopology>> setClock) {
         tasks = connected.stream().flatMap(group -> group.keySet().stream()).toList();
         Map<Task, List<InputQueue>> byTask = queues.values().stream().collect(Collectors.groupingBy(InputQueue::task));
         groups = connected.stream()
                 .map(group -> {
- ConnectedTasks made = new ConnectedTasks(
-                        group,
-                        topic -> exchanges.of(topic) != null,
-                        group.size() == 1
-                                ? byTask.getOrDefault(group.keySet().iterator().next(), List.of())
-                                : queues.values(),
-                        reading.mayWait());
- setClock.accept(made, group);
- return made;
- })
+                    ConnectedTasks made = new ConnectedTasks(
+                            group,
+                            topic -> exchanges.of(topic) != null,
+                            group.size() == 1
+                                    ? byTask.getOrDefault(
+                                            group.keySet().iterator().next(), List.of())
+                                    : queues.values(),
+                            reading.mayWait());
+                    setClock.accept(made, group);
+                    return made;
+                })
                 .toList();
-        
+
         maxSplitBytes = maxWaitingBytes
                 / Math.max(
                         1, queues.values().stream().filter(InputQueue::isSplit).count());
@@ -214,7 +215,9 @@ final class RecordFlow {
 
     /** Returns the time in milliseconds after which {@link #prepareRead} has a round to begin. */
     long roundDueInMs() {
-        return awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises) || groups.stream().anyMatch(ConnectedTasks::followsWriters) ? rounds.dueInMs(wasTurnFull)
+        return awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises)
+                        || groups.stream().anyMatch(ConnectedTasks::followsWriters)
+                ? rounds.dueInMs(wasTurnFull)
                 : Long.MAX_VALUE;
     }
 
@@ -305,7 +308,7 @@ final class RecordFlow {
         while (!isTurnOver && !isFull && group.next() != null) {
             records += processRun(group);
             drainExchanges();
-            
+
             isTurnOver |= turn.isOver() || areOutputsFull.getAsBoolean();
             isFull = areStoresFull(group.tasks());
         }

@@ -1,12 +1,11 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.time.Promise;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.time.Frontier;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
-import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.Promise;
 import io.splashdam.streams.engine.time.UpstreamProgress;
 import io.splashdam.streams.engine.time.UpstreamProgress.Committed;
 import io.splashdam.streams.engine.time.UpstreamProgress.Input;
@@ -100,7 +99,10 @@ final class Rounds {
                 .toList();
         Set<TopicPartition> own = asking.stream().map(InputQueue::partition).collect(Collectors.toSet());
         Set<Merged> merged = asking.stream()
-                .map(queue -> new Merged(queue.partition().topic(), plan.order().part(queue.task().id().subtopology()), plan.order().awaitedWriters(queue.topic())))
+                .map(queue -> new Merged(
+                        queue.partition().topic(),
+                        plan.order().part(queue.task().id().subtopology()),
+                        plan.order().awaitedWriters(queue.topic())))
                 .filter(each -> !each.writers.isEmpty())
                 .collect(Collectors.toSet());
         long round = reading.beginRound();
@@ -121,7 +123,10 @@ final class Rounds {
             for (InputQueue queue : queues) {
                 Long end = result.ends.get(queue.partition());
                 if (end != null) {
-                    queue.onRound(result.round, end, result.promises.getOrDefault(queue.partition().topic(), Map.of()));
+                    queue.onRound(
+                            result.round,
+                            end,
+                            result.promises.getOrDefault(queue.partition().topic(), Map.of()));
                 }
             }
             finishedRound = result.round;
@@ -139,7 +144,8 @@ final class Rounds {
         Map<Input, Committed> commits = new HashMap<>();
         for (String id : topics.keySet()) {
             logClient.latestCommits(id).forEach((partition, commit) -> {
-                MergeState state = MergeState.decode(CommitMetadata.decode(commit.metadata()).order());
+                MergeState state = MergeState.decode(
+                        CommitMetadata.decode(commit.metadata()).order());
                 commits.put(new Input(id, partition), new Committed(commit.offset(), state));
             });
         }

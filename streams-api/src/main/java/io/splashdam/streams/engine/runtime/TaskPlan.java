@@ -63,8 +63,6 @@ public record TaskPlan(
         return new TaskPlan(groups, partitions, repartitionPartitionCounts, addedPartitions, kept, counts);
     }
 
-    
-
     /**
      * Returns the numbers of the tasks whose records the reader of a topic merges.
      *
@@ -72,7 +70,8 @@ public record TaskPlan(
      */
     List<Long> awaitedWriters(String topic) {
         List<Long> writers = order.awaitedWriters(topic).stream()
-                .flatMap(part -> IntStream.range(0, upstreamTasks.getOrDefault(part, 0)).mapToObj(part::writer))
+                .flatMap(part ->
+                        IntStream.range(0, upstreamTasks.getOrDefault(part, 0)).mapToObj(part::writer))
                 .toList();
         if (writers.size() > MAX_WRITERS) {
             throw new StartFailure("Topic " + topic + " is written by " + writers.size()
@@ -158,8 +157,6 @@ public record TaskPlan(
                 .findFirst()
                 .orElse(otherwise);
     }
-
-
 
     /** Returns the total number of tasks. */
     public int taskCount() {

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Task;
@@ -34,7 +33,7 @@ final class TaskRunner {
     private final List<IdlePartitions> idlePartitions;
 
     private List<Task> upstreamFirst = List.of();
-    
+
     private boolean hasUncommitted;
     private long nowMs;
     private long sentMs;
@@ -53,7 +52,6 @@ final class TaskRunner {
                 .sourcesThatMeetBehindHolders(wiring.order()::hasPositions).stream()
                         .map(sources -> new IdlePartitions(sources, config.applicationId(), logClient))
                         .toList();
-        
     }
 
     /** Sets the order in which tasks receive the time: upstream tasks first. */
@@ -75,7 +73,6 @@ final class TaskRunner {
     void attach(RecordSource source, WorkLimit cacheLimit, Executor roundReader) {
         turn.attach(cacheLimit, source::wakeup);
         flow.attach(source, roundReader);
-        
     }
 
     /** See {@link Engine#hasNext}. */
@@ -94,8 +91,6 @@ final class TaskRunner {
             throw ProcessingFailure.of(e, topology, ProcessingFailure.OF_RECORD);
         }
     }
-
-
 
     /**
      * Sets the wall-clock time and runs the punctuations that are due. The time does not change between two calls. Must
@@ -119,7 +114,7 @@ final class TaskRunner {
             }
             hasUncommitted |= flow.advanceClocks() || hasPunctuated || flow.hasUncommittedTimes();
             if (Math.abs(nowMs - sentMs) >= LINGER_MS) {
-                
+
                 sendBlocks();
             }
             return hasPunctuated;
@@ -131,7 +126,7 @@ final class TaskRunner {
     /** Sends the rows that have been collected for repartition topics. */
     void sendBlocks() {
         wiring.outputs().flush();
-        
+
         sentMs = nowMs;
     }
 

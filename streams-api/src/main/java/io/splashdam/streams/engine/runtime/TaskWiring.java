@@ -1,9 +1,5 @@
 package io.splashdam.streams.engine.runtime;
 
-import java.util.stream.Stream;
-import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.engine.time.TaskClock;
-import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.exchange.PackedOutputs;
@@ -13,8 +9,11 @@ import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskBuilder;
 import io.splashdam.streams.engine.task.TaskOrder;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
@@ -27,8 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,11 +127,12 @@ final class TaskWiring {
                 () -> stores.directory(new TaskId(part.id(), partition)).toFile(),
                 nowMs,
                 turn,
-                new TaskOrder(order(), sequencer(part), order().isOrdered(part.id()) ? reading::isFuture : any -> false));
+                new TaskOrder(
+                        order(), sequencer(part), order().isOrdered(part.id()) ? reading::isFuture : any -> false));
         Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
         tasks.put(task.id(), task);
         metrics.add(task, part, this::logTopic);
-        
+
         part.sources().forEach(source -> source.topics().forEach(topic -> connect(task, part, source, topic)));
     }
 
@@ -161,7 +160,7 @@ final class TaskWiring {
             downstreamTimes.add(task, part, topic, Exchange.physical(config.applicationId(), topic));
         } else if (local == null && partition < partitionCount(logTopic(topic))) {
             TopicPartition read = new TopicPartition(logTopic(topic), partition);
-            
+
             InputOrder order = new InputOrder(
                     topic,
                     read,
@@ -182,7 +181,8 @@ final class TaskWiring {
         Stream.ofNullable(queue.watermark()).forEach(clock::addInput);
         boolean hasWatermarks = topology.isRepartition(queue.topic())
                 && order().awaitedWriters(queue.topic()).stream()
-                        .anyMatch(writer -> order().watermarkBoundMs(writer.subTopology().id()) >= 0);
+                        .anyMatch(writer ->
+                                order().watermarkBoundMs(writer.subTopology().id()) >= 0);
         for (Lane lane : queue.isSplit() ? queue.lanes() : List.<Lane>of()) {
             clock.addHold(source.name(), lane.clock()::heldMs);
             if (hasWatermarks) {
@@ -217,12 +217,6 @@ final class TaskWiring {
         return partitionCounts.computeIfAbsent(logTopic, logClient::partitionCount);
     }
 
-
-
-
-
-
-
     /** Records the committed offset from which a partition is read. Partitions that no task reads are ignored. */
     void onStarted(TopicPartition partition, long nextOffset) {
         InputQueue queue = queues.get(partition);
@@ -253,7 +247,7 @@ final class TaskWiring {
     /** Removes a task without closing it. Returns the partitions that it has read. */
     List<TopicPartition> remove(Task task) {
         tasks.remove(task.id());
-        
+
         metrics.remove(task);
         List<TopicPartition> read = queues.entrySet().stream()
                 .filter(queue -> queue.getValue().task() == task)

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.settings;
 
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
@@ -13,6 +12,7 @@ import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
+import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TimestampExtractor;
@@ -234,7 +234,9 @@ public final class AppSettings {
     /** Returns true if a topology runs with {@code processing.order=time}, which watermarks imply. */
     public boolean keepsOrder(Exchange exchange, ProcessorTopology topology) {
         return !WatermarkedSubTopologies.of(topology).isEmpty()
-                || (text("processing.order").equals("time") && exchange != Exchange.TOPIC && number("max.task.idle.ms") >= 0);
+                || (text("processing.order").equals("time")
+                        && exchange != Exchange.TOPIC
+                        && number("max.task.idle.ms") >= 0);
     }
 
     /** Returns {@code commit.idle.interval.ms}, or else a given {@code commit.interval.ms}, or else what suits the log. */

@@ -34,9 +34,10 @@ final class OwnSettings extends SettingTable {
                         Type.STRING,
                         Profile.isKafkaStreams() ? "arrival" : "time",
                         ValidString.in("time", "arrival"))
-                .means("With `time`, operators receive their records in [one order](time.md#the-rule), however the"
-                        + " application is deployed. `arrival` is the order of Kafka Streams, and the default of the jar"
-                        + " that replaces it. `exchange=topic` and `max.task.idle.ms=-1` imply `arrival`, and watermarks imply `time`.");
+                .means(
+                        "With `time`, operators receive their records in [one order](time.md#the-rule), however the"
+                                + " application is deployed. `arrival` is the order of Kafka Streams, and the default of the jar"
+                                + " that replaces it. `exchange=topic` and `max.task.idle.ms=-1` imply `arrival`, and watermarks imply `time`.");
         define("state.changes", Type.STRING, Profile.isKafkaStreams() ? "warn" : "fail", ValidString.in("fail", "warn"))
                 .means(
                         "What happens if a [changed topology](changing-a-topology.md) would lose or mix state: `fail`"

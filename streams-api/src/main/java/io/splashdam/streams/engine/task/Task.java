@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.time.Sequencer;
-import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
@@ -17,10 +15,9 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StatelessOperator;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.HeadersCodec;
-import io.splashdam.streams.engine.time.CombinedWatermark;
-import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.streams.engine.time.Position;
-import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -209,10 +206,6 @@ public final class Task implements AutoCloseable {
         return taskProgress.usesWatermarks();
     }
 
-
-
-
-
     public TaskClock clock() {
         return clock;
     }
@@ -236,8 +229,6 @@ public final class Task implements AutoCloseable {
     public void afterCalls(Runnable action) {
         order.sequencer().afterRelease(action);
     }
-
-
 
     /** Returns true if the task has this node, and it holds records. */
     public boolean holdsRecords(String node) {

@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import java.util.ArrayList;
-import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
@@ -26,10 +24,10 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.time.CallStages;
-import io.splashdam.streams.engine.time.CombinedWatermark;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -37,11 +35,11 @@ import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TaskId;
 import java.io.File;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +108,11 @@ public final class TaskBuilder {
     public TaskBuilder(ProcessorTopology topology, SubTopology part, int partition, Environment environment) {
         this.partition = partition;
         this.taskProgress = new TaskProgress(
-                new TaskClock(part, environment.order().plan(), environment.order().sequencer(), environment.order().isFuture()),
+                new TaskClock(
+                        part,
+                        environment.order().plan(),
+                        environment.order().sequencer(),
+                        environment.order().isFuture()),
                 topology::storedName);
         this.meter = new TaskMeter(
                 new TaskId(part.id(), partition).toString(),
@@ -196,7 +198,6 @@ public final class TaskBuilder {
                 stores,
                 changelogs,
                 taskProgress,
-                
                 punctuations,
                 meter,
                 environment.order(),
@@ -268,9 +269,13 @@ public final class TaskBuilder {
         List<TaskInput.Processor> processors = new ArrayList<>();
         boolean hasOwnTimes = !taskProgress.usesWatermarks() && (!stages.calls().isEmpty() || order.isTimed(part.id()));
         for (TopologyNode node : part.nodes()) {
-            if (hasOwnTimes && node instanceof ProcessorNode own
+            if (hasOwnTimes
+                    && node instanceof ProcessorNode own
                     && own.operator().isCustom()) {
-                processors.add(new TaskInput.Processor(own.name(), taskProgress.clock().of(own.name()), environment.order().sequencer().gate(stages.of(source.name()), stages.of(own.name()))));
+                processors.add(new TaskInput.Processor(
+                        own.name(),
+                        taskProgress.clock().of(own.name()),
+                        environment.order().sequencer().gate(stages.of(source.name()), stages.of(own.name()))));
             }
         }
         return new TaskInput(source, contextOf(source), format, policy, meter, processors);
@@ -304,8 +309,10 @@ public final class TaskBuilder {
         }
         if (stores != null && order.isOrdered(part.id())) {
             node.stores().stream()
-                    .filter(name -> part.stores().stream().anyMatch(spec -> spec.name().equals(name)))
-                    .forEach(name -> stores.store(name).setClock(taskProgress.clock().of(node.name())::timeOf));
+                    .filter(name ->
+                            part.stores().stream().anyMatch(spec -> spec.name().equals(name)))
+                    .forEach(name ->
+                            stores.store(name).setClock(taskProgress.clock().of(node.name())::timeOf));
         }
         return meter.of(node.name()).call(() -> factory.create(new Context(node, stores)));
     }
@@ -334,8 +341,12 @@ public final class TaskBuilder {
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
         TopicSink operator = new TopicSink(sink, topicInLog(topic), target, format, policy, partition);
         if (order.hasPositions(topic)) {
-            operator.setPositions(environment.order().sequencer(), taskProgress.clock().of(sink.name()),
-                    topology.isRepartition(topic) ? PositionHeader.NO_WRITER : order.part(part.id()).writer(partition));
+            operator.setPositions(
+                    environment.order().sequencer(),
+                    taskProgress.clock().of(sink.name()),
+                    topology.isRepartition(topic)
+                            ? PositionHeader.NO_WRITER
+                            : order.part(part.id()).writer(partition));
         }
         return operator;
     }

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
@@ -21,13 +20,12 @@ import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
-import io.splashdam.streams.kstream.Watermarks;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -87,7 +85,7 @@ public final class TaskInput {
             FailurePolicy policy,
             TaskMeter taskMeter,
             List<Processor> processors) {
- this.clock = source.clock();
+        this.clock = source.clock();
         this.processors = processors;
         this.taskMeter = taskMeter;
         this.meter = taskMeter.of(node.name());
@@ -98,12 +96,10 @@ public final class TaskInput {
         this.punctuations = source.punctuations();
         this.format = format;
         this.extractor = node.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null;
-        
+
         this.policy = policy;
         this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
     }
-
-
 
     /** Returns the largest timestamp of the records so far, or {@link TaskProgress#NONE}. */
     long partitionTimeMs() {
@@ -254,8 +250,8 @@ public final class TaskInput {
         if (processors.isEmpty()) {
             punctuations.runByStreamTime(progress.streamTimeMs());
         } else {
-            processors.forEach(
-                    each -> each.gate.run(() -> punctuations.runByStreamTime(each.node, progress.streamTimeMs(each.node))));
+            processors.forEach(each ->
+                    each.gate.run(() -> punctuations.runByStreamTime(each.node, progress.streamTimeMs(each.node))));
         }
     }
 
@@ -283,7 +279,8 @@ public final class TaskInput {
     private void advanceProcessors(long timestampMs) {
         for (Processor each : processors) {
             progress.setStreamTime(each.node, progress.streamTimeMs(each.node));
-            each.gate.run(() -> progress.setStreamTime(each.node, each.clock.after(progress.streamTimeMs(each.node), timestampMs)));
+            each.gate.run(() ->
+                    progress.setStreamTime(each.node, each.clock.after(progress.streamTimeMs(each.node), timestampMs)));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.task;
 
-import java.util.function.LongPredicate;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Sequencer;
+import java.util.function.LongPredicate;
 
 /**
  * Says how a task keeps the order of its pipeline.

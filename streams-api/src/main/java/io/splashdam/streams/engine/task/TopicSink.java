@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.time.WatermarkInput;
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
@@ -10,9 +8,10 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowPartitioner;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
-import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.time.WatermarkInput;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
 import java.util.List;
@@ -87,7 +86,7 @@ final class TopicSink implements Operator {
 
     /** Gives each record a position. It is written as a header, unless the writer is {@link PositionHeader#NO_WRITER}. */
     void setPositions(Sequencer positions, EventClock ofSink, long writer) {
- clock = ofSink;
+        clock = ofSink;
         sequencer = positions;
         writerInHeader = writer;
     }

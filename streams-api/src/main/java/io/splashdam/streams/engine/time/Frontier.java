@@ -18,8 +18,6 @@ public final class Frontier {
     private final Deque<Pending> pending = new ArrayDeque<>();
     private Promise promise = Promise.NONE;
 
-
-
     private record Pending(long endOffset, Promise promise) {}
 
     /** Adds a promise about the records from an offset on. */
@@ -37,6 +35,4 @@ public final class Frontier {
         }
         return promise;
     }
-
-
 }

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.time;
 
-import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.state.StoreShape;
+import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -30,7 +30,8 @@ final class Observers {
                         part.subTopology().nodes().forEach(node -> nodes.put(new Node(part, node.name()), node)));
         this.ordered = PipelineGraph.reach(
                 nodes.keySet().stream().filter(this::observes).toList(),
-                node -> Stream.of(before(node), sharingStores(node), clockSources(node)).flatMap(each -> each));
+                node -> Stream.of(before(node), sharingStores(node), clockSources(node))
+                        .flatMap(each -> each));
     }
 
     boolean needsOrder(Part part, String node) {
@@ -67,7 +68,8 @@ final class Observers {
                 : node.part.subTopology().childrenOf(node.name).isEmpty();
         return isLast
                 && !receivesUpdates(node)
-                && !(nodes.get(node) instanceof ProcessorNode processor && !processor.stores().isEmpty())
+                && !(nodes.get(node) instanceof ProcessorNode processor
+                        && !processor.stores().isEmpty())
                 && node.part.inputs().stream().anyMatch(application::isRepartition);
     }
 

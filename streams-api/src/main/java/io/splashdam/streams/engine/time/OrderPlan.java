@@ -1,18 +1,21 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +37,7 @@ public final class OrderPlan {
     private final Set<Integer> timed = new HashSet<>();
     private final Set<String> withPositions = new HashSet<>();
     private final Set<String> deliveredAtOnce = new HashSet<>();
+    private final SortedSet<String> gaps = new TreeSet<>();
 
     /** An application of the pipeline. Its sources have the topics of their patterns, and the default extractor. */
     public record Application(String id, ProcessorTopology topology) {
@@ -83,13 +87,30 @@ public final class OrderPlan {
                 boolean isTogether = isLocal && !own.topology().isRepartition(topic);
                 // The exchange of another application is unknown, so it may be local.
                 List<Part> writers = needsPositions(reader, source, topic)
-                        ? graph.awaitable(own.logTopic(topic), reader, part -> isTogether || !part.application().equals(own))
+                        ? graph.awaitable(
+                                own.logTopic(topic),
+                                reader,
+                                part -> isTogether || !part.application().equals(own))
                         : List.of();
                 if (!writers.isEmpty()) {
                     awaitedWriters.put(topic, writers);
+                } else if (observers.needsOrder(reader, source.name())
+                        && !graph.writers(own.logTopic(topic)).isEmpty()
+                        && (!isLocal || isTogether)) {
+                    gaps.add(gap(reader, source, topic));
                 }
             }
         }
+    }
+
+    private String gap(Part reader, SourceNode source, String topic) {
+        String cause = !needsPositions(reader, source, topic)
+                ? "is also the changelog of a table; turn off topology.optimization"
+                : graph.writersBefore(reader.application().logTopic(topic), reader)
+                                .isEmpty()
+                        ? "leads back to the tasks that it comes from"
+                        : "connects tasks that may exchange records in memory; set exchange=packed";
+        return "topic " + topic + " " + cause;
     }
 
     /** A store that is restored from its input needs the order of the log. */
@@ -126,11 +147,16 @@ public final class OrderPlan {
                         topic -> isLocal && topology.isRepartition(topic), Collectors.toSet()));
         Set<String> exchanges = written.getOrDefault(true, Set.of());
         CallStages calls = new CallStages(all, orderedNodes::contains, exchanges::contains);
+        if (!calls.isComplete()) {
+            gaps.add("a store is used both before and behind "
+                    + calls.calls().stream().sorted().map(topology::nodeLabel).collect(Collectors.joining(" or ")));
+        }
         boolean isSequenced = !calls.calls().isEmpty()
                 || written.getOrDefault(false, Set.of()).stream().anyMatch(withPositions::contains);
         withPositions.removeAll(exchanges);
-        boolean isTimed = together.stream().flatMap(part -> graph.upstream(part).stream()).anyMatch(this::limitsTime)
-                && !orderedNodes.isEmpty();
+        boolean isTimed =
+                together.stream().flatMap(part -> graph.upstream(part).stream()).anyMatch(this::limitsTime)
+                        && !orderedNodes.isEmpty();
         // A single exchange keeps the order in batches too, which read their keys ahead.
         if (isSequenced || isTimed || exchanges.size() > 1) {
             exchanges.stream()
@@ -165,6 +191,16 @@ public final class OrderPlan {
         return graph;
     }
 
+    /** Returns the places at which an operator needs the order, but its records come as they arrive. */
+    public SortedSet<String> gaps() {
+        return Collections.unmodifiableSortedSet(gaps);
+    }
+
+    /** Returns the topics whose readers wait for their writers. */
+    public Set<String> mergedTopics() {
+        return Collections.unmodifiableSet(awaitedWriters.keySet());
+    }
+
     /** Returns the number that orders the applications of the pipeline when they read the same record. */
     public int applicationIndex() {
         return applicationIndex;
@@ -193,7 +229,8 @@ public final class OrderPlan {
     /** Returns the sub-topologies whose records reach a repartition topic without another topic in between. */
     public Set<Integer> before(String repartition) {
         return parts.values().stream()
-                .filter(part -> part.subTopology().sinks().stream().anyMatch(sink -> sink.topic().equals(repartition)))
+                .filter(part -> part.subTopology().sinks().stream()
+                        .anyMatch(sink -> sink.topic().equals(repartition)))
                 .flatMap(part -> graph.repartitionedInto(part).stream())
                 .map(part -> part.subTopology().id())
                 .collect(Collectors.toSet());

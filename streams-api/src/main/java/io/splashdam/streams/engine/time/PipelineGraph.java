@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.time;
 
-import io.splashdam.streams.kstream.Watermarks;
-import java.util.Comparator;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.kstream.Watermarks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -71,7 +71,9 @@ public final class PipelineGraph {
     }
 
     PipelineGraph(List<Application> applications) {
-        for (Application application : applications.stream().sorted(Comparator.comparing(Application::id)).toList()) {
+        for (Application application : applications.stream()
+                .sorted(Comparator.comparing(Application::id))
+                .toList()) {
             for (SubTopology subTopology : application.topology().subTopologies()) {
                 Part part = new Part(application, subTopology);
                 parts.add(part);
@@ -161,7 +163,8 @@ public final class PipelineGraph {
     /** Returns the writers of a topic, or none if it closes a cycle. A cycle is cut before its first part. */
     List<Part> writersBefore(String topic, Part reader) {
         boolean closesCycle = writers(topic).stream()
-                .anyMatch(writer -> upstream(writer).contains(reader) && parts.indexOf(reader) <= parts.indexOf(writer));
+                .anyMatch(
+                        writer -> upstream(writer).contains(reader) && parts.indexOf(reader) <= parts.indexOf(writer));
         return closesCycle ? List.of() : writers(topic);
     }
 

@@ -77,7 +77,9 @@ public final class TaskClock {
     }
 
     private void connect(SubTopology part) {
-        part.nodes().forEach(node -> node.parents().forEach(parent -> of(node.name()).inputs.add(of(parent))));
+        part.nodes()
+                .forEach(node ->
+                        node.parents().forEach(parent -> of(node.name()).inputs.add(of(parent))));
         for (TopologyNode node : part.nodes()) {
             EventClock clock = of(node.name());
             parentsOfStores(part, node).map(this::of).forEach(input -> {

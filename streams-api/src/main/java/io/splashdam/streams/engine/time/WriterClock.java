@@ -60,7 +60,9 @@ public final class WriterClock implements WatermarkInput {
         if (isPending) {
             return record.heldMs();
         }
-        
-        return isPromiseNewer() ? promise.time().heldMs() : Math.min(promise.time().heldMs(), record.heldMs());
+
+        return isPromiseNewer()
+                ? promise.time().heldMs()
+                : Math.min(promise.time().heldMs(), record.heldMs());
     }
 }

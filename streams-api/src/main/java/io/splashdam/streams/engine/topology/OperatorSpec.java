@@ -26,8 +26,6 @@ public interface OperatorSpec {
         return false;
     }
 
-
-
     /** Returns true if the operator turns the records of its parent into a table. */
     default boolean isTableSource() {
         return false;
@@ -37,8 +35,6 @@ public interface OperatorSpec {
     default boolean joinsWithTable() {
         return false;
     }
-
-
 
     /** Returns true for a processor of the application, which may use its stores and the time in any way. */
     default boolean isCustom() {

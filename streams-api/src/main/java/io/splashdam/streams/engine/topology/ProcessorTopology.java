@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -61,8 +60,6 @@ public class ProcessorTopology {
     public final ProcessorTopology withStores(UnaryOperator<StoreSpec> change) {
         return new ProcessorTopology(graph().withStores(change));
     }
-
-
 
     /** Returns a copy in which {@code rename} has replaced the names of the repartition topics. */
     public final ProcessorTopology withRepartitionNames(UnaryOperator<String> rename) {

@@ -4,18 +4,14 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.kafka.common.serialization.Serdes;
 
 /**
  * Holds the contents of a {@link ProcessorTopology}. Immutable.
@@ -150,8 +146,6 @@ public record TopologyGraph(
                 connectors,
                 callSites);
     }
-
-
 
     List<Copartition> copartitions() {
         List<Copartition> found = new ArrayList<>();

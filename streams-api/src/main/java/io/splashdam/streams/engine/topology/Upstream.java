@@ -141,8 +141,6 @@ public final class Upstream {
         return delays(of(last, Upstream::feeds));
     }
 
-
-
     private List<String> delays(Stream<TopologyNode> among) {
         return among.filter(node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_WALL_CLOCK))
                 .map(TopologyNode::name)

@@ -175,8 +175,6 @@ class WatermarkDriverTest {
         }
     }
 
-
-
     @Test
     void tablesAreReadWithout() {
         assertThatThrownBy(() -> builder.table("a", CONSUMED))

@@ -63,7 +63,7 @@ public final class GraceBuffer implements Operator {
         this.keySerde = context.keyCodec(held.store(), held.keySerde());
         this.valueSerde = context.valueCodec(held.store(), held.valueSerde());
         this.graceMs = held.graceMs();
-        context.clock().declareHeld( this::oldestHeldMs);
+        context.clock().declareHeld(this::oldestHeldMs);
     }
 
     /**

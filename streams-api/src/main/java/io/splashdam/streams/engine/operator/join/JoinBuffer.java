@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.join;
 
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.Field;
@@ -12,6 +11,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.time.EventClock;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 

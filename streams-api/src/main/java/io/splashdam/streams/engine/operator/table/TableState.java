@@ -90,7 +90,7 @@ public final class TableState {
         }
         expiry.setDeletedByTable();
         StoreExpiry rows = new StoreExpiry(context, store, expiry);
-        context.clock().declareHeld( rows::oldestExpiredMs);
+        context.clock().declareHeld(rows::oldestExpiredMs);
         return rows;
     }
 

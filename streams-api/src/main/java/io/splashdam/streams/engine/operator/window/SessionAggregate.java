@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.RawSessionStore;
 import io.splashdam.state.SlotList;
 import io.splashdam.streams.engine.operator.Drops;
@@ -14,6 +13,7 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.kstream.SessionWindows;
 import java.util.ArrayList;
 import java.util.List;

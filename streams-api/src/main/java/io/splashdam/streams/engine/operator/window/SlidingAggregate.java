@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.SlotList;
@@ -16,6 +15,7 @@ import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.kstream.SlidingWindows;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -10,7 +10,6 @@ import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.Count;
 import io.splashdam.streams.engine.operator.table.TableState;
@@ -60,10 +59,10 @@ public final class WindowAggregate implements Operator {
         this.table =
                 new WindowedTable(context, store, keys, Codecs.timeWindowed(keys, windows.size()), values, changes);
         RawWindowStore windowed = new RawWindowStore(table.store());
-        
+
         this.drops = context.drops();
-        this.slots = new WindowSlots(
-                windows, windowed, table, context, LateRecords.of(context, changes.isLateForwarded()));
+        this.slots =
+                new WindowSlots(windows, windowed, table, context, LateRecords.of(context, changes.isLateForwarded()));
         this.closed = table.isOnClose() ? new ClosedWindowEmitter(windowed, table, (TimeWindows) windows) : null;
         this.folding = folding;
         table.declareHeld(context.clock(), windowed::latestStartMs, slots::firstOpenMs);

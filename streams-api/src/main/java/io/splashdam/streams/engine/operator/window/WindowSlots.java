@@ -1,15 +1,15 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.streams.engine.operator.OperatorContext;
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.UnlimitedWindows;
 import io.splashdam.streams.kstream.Window;
@@ -49,12 +49,9 @@ final class WindowSlots {
     private int count;
 
     WindowSlots(
-            Windows<?> windows,
-            RawWindowStore store,
-            WindowedTable table,
-            OperatorContext context, LateRecords late) {
- this.taskProgress = context.progress();
- this.clock = context.clock();
+            Windows<?> windows, RawWindowStore store, WindowedTable table, OperatorContext context, LateRecords late) {
+        this.taskProgress = context.progress();
+        this.clock = context.clock();
         this.store = store;
         this.table = table;
         this.sizeMs = windows.size();

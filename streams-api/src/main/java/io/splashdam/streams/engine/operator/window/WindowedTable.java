@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
@@ -17,6 +16,7 @@ import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.time.Emit;
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windowed;
@@ -88,9 +88,8 @@ final class WindowedTable {
         if (isCaching && isOldValueSent && !isOnClose) {
             store.keepCommittedValues();
         }
-        // With watermarks, closed sessions must stay closed.
-        this.mayKeepExpired =
-                changes.requirements().allowsCache(context) && spec.isCached() && !progress.usesWatermarks();
+        // Expired windows are kept until a restart, so results would depend on restarts.
+        this.mayKeepExpired = changes.requirements().allowsCache(context) && spec.isCached() && !store.hasClock();
         if (!isOnClose) {
             keepExpired();
         }
@@ -116,7 +115,7 @@ final class WindowedTable {
      */
     void declareHeld(EventClock clock, LongSupplier storedMs, LongSupplier firstOpenMs) {
         if (isOnClose) {
-            clock.declareHeld( () -> {
+            clock.declareHeld(() -> {
                 latestMs = isLatestRestored ? latestMs : storedMs.getAsLong();
                 isLatestRestored = true;
                 long openMs = Math.max(0, firstOpenMs.getAsLong());
