@@ -74,7 +74,7 @@ public record Async(
         return of(Order.ORDERED);
     }
 
-    /** Returns a configuration with the default limits that forwards results as soon as they arrive. */
+    /** Returns a configuration with the default limits that forwards results as soon as they arrive, unless a later operator can observe their order. */
     public static Async unordered() {
         return of(Order.UNORDERED);
     }

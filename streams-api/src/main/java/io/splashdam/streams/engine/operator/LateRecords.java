@@ -97,24 +97,19 @@ public final class LateRecords {
             TopicPartition ahead = read == null || isTaken ? null : partitionTimes.aheadAt(closingMs);
             Cause cause =
                     isTaken ? Cause.LATE_FOR_SOME_WINDOWS : ahead != null ? Cause.LATE_PARTITION_BEHIND : Cause.LATE;
-            drops.report(cause, origin, in.timestampMs(), () -> details(streamTimeMs, read, ahead));
+            drops.report(cause, origin, in.timestampMs(), () -> details(streamTimeMs, ahead));
         }
         isMissed = false;
     }
 
-    private String details(long streamTimeMs, @Nullable TopicPartition read, @Nullable TopicPartition ahead) {
+    private String details(long streamTimeMs, @Nullable TopicPartition ahead) {
         String window =
                 startMs == endMs ? "" : ", window " + DropCounts.time(startMs) + " to " + DropCounts.time(endMs);
         String time = (usesWatermarks ? ", watermark " : ", stream time ") + DropCounts.time(streamTimeMs);
         if (ahead != null) {
             return window + time + ", closed by partition " + ahead.partition() + " of " + ahead.topic();
         }
-        // The partition from which the record came before the repartitioning is unknown.
-        return read != null && read.topic().endsWith("-repartition")
-                ? window + time
-                        + ". A repartition topic mixes partitions of which one may be ahead; exchange=local keeps the"
-                        + " order of time, and Consumed.withWatermarks then also waits for a partition that has no records yet"
-                : window + time;
+        return window + time;
     }
 
     private static Header header(String name, long timeMs) {
