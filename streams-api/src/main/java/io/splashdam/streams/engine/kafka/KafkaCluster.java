@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.kafka;
 
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -551,6 +552,11 @@ public final class KafkaCluster implements LogClient {
     @Override
     public Map<TopicPartition, Long> logEndOffsets(Set<TopicPartition> partitions) {
         return admin.offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    @Override
+    public Map<TopicPartition, Long> logEndOffsets(Set<TopicPartition> partitions, int timeoutMs) {
+        return admin.offsets(partitions, OffsetSpec.latest(), new ListOffsetsOptions().timeoutMs(timeoutMs));
     }
 
     @Override

@@ -195,13 +195,17 @@ final class SharedAdminClient {
 
     /** Returns one offset for each partition. */
     Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec which, IsolationLevel isolation) {
+        return offsets(partitions, which, new ListOffsetsOptions(isolation));
+    }
+
+    Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec which, ListOffsetsOptions options) {
         Map<org.apache.kafka.common.TopicPartition, OffsetSpec> wanted = new HashMap<>();
         partitions.forEach(partition -> wanted.put(KafkaOffsets.toKafka(partition), which));
         Map<TopicPartition, Long> offsets = new HashMap<>();
         callForTopics(
                         partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()),
                         "reading the offsets of " + partitions,
-                        client -> client.listOffsets(wanted, new ListOffsetsOptions(isolation))
+                        client -> client.listOffsets(wanted, options)
                                 .all())
                 .forEach((partition, found) -> offsets.put(KafkaOffsets.fromKafka(partition), found.offset()));
         return offsets;

@@ -226,6 +226,11 @@ public interface LogClient {
         return ends;
     }
 
+    /** Like {@link #logEndOffsets(Set)}, but may fail after a short time, as when a topic has been deleted. */
+    default Map<TopicPartition, Long> logEndOffsets(Set<TopicPartition> partitions, int timeoutMs) {
+        return logEndOffsets(partitions);
+    }
+
     /** Returns {@link InputLags#measure} for the ends of this log. */
     default Map<TopicPartition, InputLags.Lag> measure(InputLags lags, long timeoutMs) {
         return lags.measure(this::logEndOffsets, timeoutMs);

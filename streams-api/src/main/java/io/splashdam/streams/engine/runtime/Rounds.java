@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import java.util.stream.IntStream;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.time.Frontier;
@@ -40,6 +41,12 @@ final class Rounds {
     /** The pause while the thread has other records to process. */
     private static final long BUSY_PAUSE_MS = 50;
 
+    /** If the ends take longer, a topic may have been deleted. */
+    private static final int ENDS_TIMEOUT_MS = 1_000;
+
+    /** The topics of other applications may grow. */
+    private static final long PARTITION_COUNTS_AGE_MS = 10_000;
+
     private final TaskPlan plan;
     private final LogClient logClient;
     private final Reading reading;
@@ -54,6 +61,7 @@ final class Rounds {
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final Map<TopicPartition, Long> beginningOffsets = new HashMap<>();
     private final UpstreamProgress upstream;
+    private long countedAtMs;
 
     /** A topic of the log, and the sub-topology that merges its writers. */
     private record Merged(String topic, Part reader, List<Part> writers) {}
@@ -106,7 +114,8 @@ final class Rounds {
                 .filter(each -> !each.writers.isEmpty())
                 .collect(Collectors.toSet());
         long round = reading.beginRound();
-        running = CompletableFuture.supplyAsync(() -> read(round, own, merged), executor);
+        long nowMs = reading.nowMs();
+        running = CompletableFuture.supplyAsync(() -> read(round, own, merged, nowMs), executor);
         var unused = running.whenComplete((result, failure) -> wakeup.run());
     }
 
@@ -139,7 +148,7 @@ final class Rounds {
         }
     }
 
-    private Result read(long round, Set<TopicPartition> own, Set<Merged> merged) {
+    private Result read(long round, Set<TopicPartition> own, Set<Merged> merged, long nowMs) {
         Map<String, Set<String>> topics = upstream.topics(merged.stream().flatMap(each -> each.writers.stream()));
         Map<Input, Committed> commits = new HashMap<>();
         for (String id : topics.keySet()) {
@@ -149,9 +158,12 @@ final class Rounds {
                 commits.put(new Input(id, partition), new Committed(commit.offset(), state));
             });
         }
-        Set<TopicPartition> wanted = new HashSet<>(own);
-        topics.values().forEach(ofApplication -> ofApplication.forEach(topic -> addPartitions(topic, wanted)));
-        Map<TopicPartition, Long> ends = logClient.logEndOffsets(wanted);
+        if (Math.abs(nowMs - countedAtMs) > PARTITION_COUNTS_AGE_MS) {
+            countedAtMs = nowMs;
+            partitionCounts.clear();
+        }
+        Map<TopicPartition, Long> ends =
+                readEnds(own, topics.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
         topics.forEach((id, ofApplication) -> ends.forEach((partition, end) -> {
             if (end > 0 && ofApplication.contains(partition.topic())) {
                 commits.computeIfAbsent(new Input(id, partition), any -> atBeginning(partition));
@@ -161,18 +173,33 @@ final class Rounds {
         Map<String, Map<Long, Promise>> promises = new HashMap<>();
         merged.forEach(each -> promises.put(each.topic, upstream.promises(each.topic, each.reader)));
         // A queue of a task that has arrived since then has other writers.
-        Map<TopicPartition, Long> ownEnds = new HashMap<>(ends);
-        ownEnds.keySet().retainAll(own);
+        Map<TopicPartition, Long> ownEnds = new HashMap<>();
+        own.forEach(partition -> ownEnds.put(partition, ends.getOrDefault(partition, 0L)));
         return new Result(round, ownEnds, promises);
     }
 
-    /** Another application may create its repartition topics later, or never. */
-    private void addPartitions(String topic, Set<TopicPartition> into) {
-        int count = partitionCounts.compute(
-                topic, (any, known) -> known != null && known > 0 ? known : logClient.partitionCount(topic));
-        for (int partition = 0; partition < count; partition++) {
-            into.add(new TopicPartition(topic, partition));
+    private Map<TopicPartition, Long> readEnds(Set<TopicPartition> own, Set<String> upstreamTopics) {
+        try {
+            return logClient.logEndOffsets(existing(own, upstreamTopics), ENDS_TIMEOUT_MS);
+        } catch (RuntimeException e) {
+            partitionCounts.clear();
+            return logClient.logEndOffsets(existing(own, upstreamTopics));
         }
+    }
+
+    private Set<TopicPartition> existing(Set<TopicPartition> own, Set<String> upstreamTopics) {
+        Set<TopicPartition> partitions = new HashSet<>(own);
+        partitions.removeIf(partition -> partitionCount(partition.topic()) < 0);
+        for (String topic : upstreamTopics) {
+            IntStream.range(0, partitionCount(topic)).forEach(number -> partitions.add(new TopicPartition(topic, number)));
+        }
+        return partitions;
+    }
+
+    /** A missing topic is looked for again, because another application may create its repartition topics later. */
+    private int partitionCount(String topic) {
+        return partitionCounts.compute(
+                topic, (any, known) -> known != null && known > 0 ? known : logClient.partitionCount(topic));
     }
 
     private Committed atBeginning(TopicPartition partition) {
