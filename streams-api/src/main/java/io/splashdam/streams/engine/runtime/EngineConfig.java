@@ -38,6 +38,7 @@ public record EngineConfig(
 
     public static final long DEFAULT_MAX_AHEAD_MS = 3_600_000;
     public static final long DEFAULT_WAITING_BYTES = 32 << 20;
+    public static final int DEFAULT_METADATA_BYTES = 4096;
 
     /** Returns a copy with other exception handlers. */
     public EngineConfig withHandlers(ExceptionHandlers others) {
@@ -113,6 +114,11 @@ public record EngineConfig(
     /** Returns {@code exchange.buffer.bytes}: the memory of a thread for records that wait for other writers. */
     public long maxWaitingBytes() {
         return number("exchange.buffer.bytes", DEFAULT_WAITING_BYTES);
+    }
+
+    /** Returns {@code offset.metadata.max.bytes}: what the brokers accept. */
+    public int maxMetadataBytes() {
+        return (int) number("offset.metadata.max.bytes", DEFAULT_METADATA_BYTES);
     }
 
     /** Returns {@code windowstore.changelog.additional.retention.ms}. */

@@ -20,8 +20,7 @@ record InputOrder(
         Kind kind,
         boolean isOrdered,
         List<Long> writers,
-        boolean extractsTimestamps,
-        int application) {
+        boolean extractsTimestamps, int application, long watermarkBoundMs) {
     enum Kind {
         STREAM,
         TABLE,

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.time.WriterClocks;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.Origin;
@@ -36,6 +37,7 @@ final class InputQueue {
     private final InputOrder order;
     private final Reading reading;
     private final Lanes lanes;
+    private final WriterClocks writerClocks;
 
     /** Null unless the partition is one of a source with watermarks. */
     private final @Nullable PartitionWatermark watermark;
@@ -77,20 +79,22 @@ final class InputQueue {
         this.reading = reading;
         this.watermark = watermarks == null ? null : new PartitionWatermark(watermarks, reading.nowMs());
         this.lanes = new Lanes(this::newLane, order.kind() == InputOrder.Kind.PACKED);
-        this.isSplit = !order.writers().isEmpty();
-        order.writers().forEach(writer -> lanes.of(writer).awaitPromises());
+        this.writerClocks = new WriterClocks(order.watermarkBoundMs());
+ this.isSplit = !order.writers().isEmpty();
+        order.writers().forEach(writer -> lanes.of(writer).awaitPromises(writerClocks));
         if (!isSplit) {
             Lane only = lanes.of(PositionHeader.NO_WRITER);
             if (order.isOrdered() && !reading.knowsCurrentEnds()) {
-                only.awaitPromises();
+                only.awaitPromises(writerClocks);
             }
         }
     }
 
     private Lane newLane(long writer) {
-        TaskInput input = lanes.all().isEmpty() ? task.source(order.topic()) : task.addSource(order.topic());
+        PositionRule rule = order.rule(writer, reading::isFuture);
+        TaskInput input = lanes.all().isEmpty() || rule instanceof PositionRule.OfWriter ? task.source(order.topic()) : task.addSource(order.topic());
         PackedInput packed = order.kind() == InputOrder.Kind.PACKED ? new PackedInput(input) : null;
-        Lane lane = new Lane(this, writer, input, order.rule(writer, reading::isFuture), packed);
+        Lane lane = new Lane(this, writer, input, rule, packed);
         lane.startAt(new MergeState.Progress(
                 Math.max(firstRow, Origin.offsetOfRow(lanes.seenOffset(), 0)), TaskProgress.NONE));
         return lane;
@@ -115,6 +119,10 @@ final class InputQueue {
 
     boolean isSplit() {
         return isSplit;
+    }
+
+    WriterClocks writerClocks() {
+        return writerClocks;
     }
 
     @Nullable
@@ -285,7 +293,7 @@ final class InputQueue {
         List<Lane> awaited =
                 awaitedByTask.stream().filter(lane -> lane.queue().equals(this)).toList();
         // Without any record, nothing waits, but skipped records would never be read.
-        List<Lane> wanted = awaited.isEmpty() && lanes.sizeBytes() == 0 ? List.copyOf(lanes.all()) : awaited;
+        List<Lane> wanted = awaited.isEmpty() && lanes.all().stream().allMatch(Lane::isEmpty) ? List.copyOf(lanes.all()) : awaited;
         long offset = lanes.readFor(wanted);
         if (offset >= 0) {
             reading.seek(partition(), offset);

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.time.WriterClocks;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.TaskInput;
@@ -26,6 +27,10 @@ final class Lane implements Merge.Input {
     private final long writer;
     private final TaskInput input;
     private final PositionRule rule;
+
+    /** True if records are read only when they are processed, because their positions do not depend on that. */
+    private final boolean sharesInput;
+
     private final Deque<Part> parts = new ArrayDeque<>();
     private final @Nullable PackedInput packed;
     private @Nullable Worker worker;
@@ -107,6 +112,7 @@ final class Lane implements Merge.Input {
         this.writer = writer;
         this.input = input;
         this.rule = rule;
+ this.sharesInput = rule instanceof PositionRule.OfWriter;
         this.packed = packed;
     }
 
@@ -119,8 +125,8 @@ final class Lane implements Merge.Input {
     }
 
     /** Makes other lanes wait for the promises of the writer. */
-    void awaitPromises() {
-        clock = new WriterClock(stamp);
+    void awaitPromises(WriterClocks clocks) {
+ clock = clocks.add(stamp);
     }
 
     /** Requires {@link #needsPromises}. */
@@ -209,7 +215,7 @@ final class Lane implements Merge.Input {
             index = Math.max(index, part.from());
             nextRow = part.row(index);
             if (index < part.to()) {
-                nextTimestampMs = part.read(index);
+                nextTimestampMs = sharesInput ? part.batch().records().timestampMs(index) : part.read(index);
                 round = part.batch().round();
                 rule.locate(part, index, nextTimestampMs, logicalTimeMs, stamp);
                 if (clock != null) {
@@ -222,10 +228,14 @@ final class Lane implements Merge.Input {
             // A batch without records only advances the offset, for example past a transaction marker.
             remove(part);
         }
+        updateClockIfEmpty();
+        return false;
+    }
+
+    private void updateClockIfEmpty() {
         if (clock != null && isEmpty()) {
             clock.onEmpty(addedOffset);
         }
-        return false;
     }
 
     private @Nullable Part firstPart() {
@@ -281,7 +291,10 @@ final class Lane implements Merge.Input {
     /** Processes the next record. Requires {@link #hasNext}. */
     void processNext() {
         Part part = parts.element();
-        int processed = index++;
+        if (sharesInput) {
+ part.read(index);
+ }
+ int processed = index++;
         isRead = false;
         logicalTimeMs = position.timeMs();
         nextRow = part.row(index);
@@ -290,6 +303,7 @@ final class Lane implements Merge.Input {
             remove(part);
         }
         part.process(processed);
+ updateClockIfEmpty();
     }
 
     /** Returns the timestamp that the next record has in the log, or {@code otherwiseMs} if that is unknown. */

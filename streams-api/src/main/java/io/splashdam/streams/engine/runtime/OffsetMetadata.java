@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
 final class OffsetMetadata {
     private static final Logger log = LoggerFactory.getLogger(OffsetMetadata.class);
 
-    /** The default of the brokers' {@code offset.metadata.max.bytes}. */
-    private static final int MAX_CHARACTERS = 4096;
+
 
     private final String applicationId;
+    private final int maxCharacters;
     private final LogClient logClient;
     private final Map<TopicPartition, InputQueue> queues;
     private final DownstreamTimes downstreamTimes;
@@ -37,8 +37,9 @@ final class OffsetMetadata {
 
     private boolean isLimitLogged;
 
-    OffsetMetadata(String applicationId, LogClient logClient, TaskWiring wiring) {
-        this.applicationId = applicationId;
+    OffsetMetadata(EngineConfig config, LogClient logClient, TaskWiring wiring) {
+ this.applicationId = config.applicationId();
+ this.maxCharacters = config.maxMetadataBytes();
         this.logClient = logClient;
         this.queues = wiring.queues();
         this.downstreamTimes = wiring.downstreamTimes();
@@ -100,7 +101,7 @@ final class OffsetMetadata {
     /** Leaves out the times of downstream tasks and of operators as far as the broker would refuse the metadata. */
     private String encode(TopicPartition partition, long offset, CommitMetadata times) {
         String text = stamps.add(partition, offset, times).encode();
-        if (text.length() <= MAX_CHARACTERS) {
+        if (text.length() <= maxCharacters) {
             return text;
         }
         if (!isLimitLogged) {
@@ -114,7 +115,7 @@ final class OffsetMetadata {
         }
         NavigableMap<String, Long> kept = new TreeMap<>(times.emittedMs());
         Iterator<String> names = kept.descendingKeySet().iterator();
-        for (int excess = text.length() - MAX_CHARACTERS; excess > 0 && names.hasNext(); ) {
+        for (int excess = text.length() - maxCharacters; excess > 0 && names.hasNext(); ) {
             String name = names.next();
             if (name.startsWith(OperatorTimes.PREFIX) || name.startsWith(DownstreamTimes.PREFIX)) {
                 names.remove();

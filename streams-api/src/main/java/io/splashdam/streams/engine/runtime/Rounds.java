@@ -153,7 +153,7 @@ final class Rounds {
         Map<Input, Committed> commits = new HashMap<>();
         for (String id : topics.keySet()) {
             logClient.latestCommits(id).forEach((partition, commit) -> {
-                MergeState state = MergeState.decode(
+                MergeState state = MergeState.decodeOfTask(
                         CommitMetadata.decode(commit.metadata()).order());
                 commits.put(new Input(id, partition), new Committed(commit.offset(), state));
             });

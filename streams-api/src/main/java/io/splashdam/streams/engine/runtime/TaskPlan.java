@@ -40,8 +40,8 @@ public record TaskPlan(
     public static final TaskPlan EMPTY =
             new TaskPlan(List.of(), Map.of(), Map.of(), Set.of(), OrderPlan.ARRIVAL, Map.of());
 
-    /** The progress of each writer is committed in the metadata of an offset, which is limited to 4 KiB. */
-    private static final int MAX_WRITERS = 256;
+    /** The progress of each writer is committed in the metadata of an offset. */
+    private static final int METADATA_BYTES_PER_WRITER = 16;
 
     /** Returns a copy with other {@link #addedPartitions}. */
     public TaskPlan withAddedPartitions(Set<TopicPartition> added) {
@@ -68,15 +68,16 @@ public record TaskPlan(
      *
      * @throws StartFailure if they are too many
      */
-    List<Long> awaitedWriters(String topic) {
-        List<Long> writers = order.awaitedWriters(topic).stream()
+    List<Long> awaitedWriters(String topic, int maxMetadataBytes) {
+ List<Long> writers = order.awaitedWriters(topic).stream()
                 .flatMap(part ->
                         IntStream.range(0, upstreamTasks.getOrDefault(part, 0)).mapToObj(part::writer))
                 .toList();
-        if (writers.size() > MAX_WRITERS) {
+        int neededBytes = writers.size() * METADATA_BYTES_PER_WRITER;
+ if (neededBytes > maxMetadataBytes) {
             throw new StartFailure("Topic " + topic + " is written by " + writers.size()
-                    + " tasks, but its reader can keep the order of at most " + MAX_WRITERS
-                    + "; use fewer partitions, or set processing.order=arrival");
+                    + " tasks, whose progress does not fit into offset.metadata.max.bytes=" + maxMetadataBytes + "; set it to "
+                    + neededBytes + " (at most 32767) on the brokers and in the application, or set processing.order=arrival");
         }
         return writers;
     }

@@ -166,9 +166,9 @@ final class TaskWiring {
                     read,
                     kind(part, source, topic),
                     taskPlan.order().isOrdered(part.id()),
-                    taskPlan.awaitedWriters(topic),
+                    taskPlan.awaitedWriters(topic, config.maxMetadataBytes()),
                     source.timestampExtractor() != null,
-                    taskPlan.order().applicationIndex());
+                    order().applicationIndex(), order().watermarkBoundMs(part.id()));
             InputQueue queue = new InputQueue(task, order, reading, source.watermarks());
             queues.put(read, queue);
             addToClock(queue, source);
@@ -183,11 +183,9 @@ final class TaskWiring {
                 && order().awaitedWriters(queue.topic()).stream()
                         .anyMatch(writer ->
                                 order().watermarkBoundMs(writer.subTopology().id()) >= 0);
-        for (Lane lane : queue.isSplit() ? queue.lanes() : List.<Lane>of()) {
-            clock.addHold(source.name(), lane.clock()::heldMs);
-            if (hasWatermarks) {
-                clock.addInput(lane.clock());
-            }
+        clock.addHold(source.name(), queue.writerClocks()::heldMs);
+        if (hasWatermarks) {
+            clock.addInput(queue.writerClocks());
         }
     }
 
@@ -236,7 +234,7 @@ final class TaskWiring {
         Task task = Objects.requireNonNull(queues.get(known)).task();
         task.addTopic(known.topic(), topic);
         TopicPartition added = new TopicPartition(topic, known.partition());
-        InputOrder order = new InputOrder(topic, added, InputOrder.Kind.STREAM, false, List.of(), false, 0);
+        InputOrder order = new InputOrder(topic, added, InputOrder.Kind.STREAM, false, List.of(), false, 0, -1);
         queues.put(added, new InputQueue(task, order, reading, null));
     }
 

@@ -3,7 +3,6 @@ package io.splashdam.streams.engine.task;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.time.MergeState;
-import io.splashdam.streams.engine.time.Varlongs;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,15 +18,15 @@ import java.util.TreeMap;
  * the other.
  *
  * <pre>
- *   Base64 of   version 2:1  partition time:8  [ count:4 ( length:4 store time:8 )*  varint* ]
+ *   Base64 of   version 2:1  partition time:8  [ count:4 ( length:4 store time:8 )*  order ]
  * </pre>
  *
  * @param partitionTimeMs the largest timestamp of the partition's processed records, or {@link TaskProgress#NONE}
  * @param emittedMs for each store of an aggregation that emits final results, the time up to which it has done so.
  *     Our own entries begin with {@code #}, {@code @} or {@code ~}, and Kafka Streams ignores them
- * @param order the numbers of a {@link MergeState}, which Kafka Streams does not read
+ * @param order an encoded {@link MergeState}, which Kafka Streams does not read. It must not be modified
  */
-public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, List<Long> order) {
+public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, ByteBuffer order) {
     /** Metadata without times. */
     public static final CommitMetadata NONE = new CommitMetadata(TaskProgress.NONE, Map.of());
 
@@ -36,9 +35,9 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, 
 
     private static final byte VERSION = 2;
 
-    /** Creates metadata without numbers of the order. */
+    /** Creates metadata without an order. */
     public CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) {
-        this(partitionTimeMs, emittedMs, List.of());
+        this(partitionTimeMs, emittedMs, ByteBuffer.allocate(0));
     }
 
     /** Parses metadata. Anything else, such as the empty text of an offset that a tool has set, contains no times. */
@@ -56,11 +55,7 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, 
                 String store = new String(bytes.array(), bytes.position(), length, StandardCharsets.UTF_8);
                 emittedMs.put(store, bytes.position(bytes.position() + length).getLong());
             }
-            List<Long> order = new ArrayList<>();
-            while (bytes.hasRemaining()) {
-                order.add(Varlongs.read(bytes));
-            }
-            return new CommitMetadata(partitionTimeMs, emittedMs, order);
+            return new CommitMetadata(partitionTimeMs, emittedMs, bytes.slice());
         } catch (IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException e) {
             return NONE;
         }
@@ -78,8 +73,8 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, 
         return new CommitMetadata(partitionTimeMs, entries, order);
     }
 
-    public CommitMetadata withOrder(List<Long> numbers) {
-        return new CommitMetadata(partitionTimeMs, emittedMs, numbers);
+    public CommitMetadata withOrder(ByteBuffer encoded) {
+ return new CommitMetadata(partitionTimeMs, emittedMs, encoded);
     }
 
     /** Returns a copy without the order, and without the entries that begin with {@link #OF_INPUT}. */
@@ -93,7 +88,7 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, 
         ByteSink bytes = new ByteSink(16);
         bytes.writeByte(VERSION);
         bytes.writeLong(partitionTimeMs);
-        if (!emittedMs.isEmpty() || !order.isEmpty()) {
+        if (!emittedMs.isEmpty() || order.hasRemaining()) {
             bytes.writeInt(emittedMs.size());
         }
         emittedMs.forEach((store, timeMs) -> {
@@ -102,7 +97,7 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, 
             bytes.write(name, 0, name.length);
             bytes.writeLong(timeMs);
         });
-        order.forEach(bytes::writeVarlong);
+        bytes.write(order.array(), order.arrayOffset() + order.position(), order.remaining());
         return Base64.getEncoder().encodeToString(Arrays.copyOf(bytes.array(), bytes.size()));
     }
 }

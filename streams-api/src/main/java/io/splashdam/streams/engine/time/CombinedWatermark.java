@@ -27,13 +27,17 @@ public final class CombinedWatermark implements WatermarkInput {
     public CombinedWatermark update() {
         long leastMs = Long.MAX_VALUE;
         long greatestMs = NONE;
+        isIdle = true;
         for (int i = 0; i < inputs.size(); i++) {
             long timeMs = inputs.get(i).watermarkMs();
             greatestMs = Math.max(greatestMs, timeMs);
-            leastMs = inputs.get(i).isIdle() ? leastMs : Math.min(leastMs, timeMs);
+            if (!inputs.get(i).isIdle()) {
+                leastMs = Math.min(leastMs, timeMs);
+                isIdle = false;
+            }
         }
         watermarkMs = Math.min(leastMs, greatestMs);
-        isIdle = leastMs == Long.MAX_VALUE;
+        
         return this;
     }
 

@@ -34,7 +34,7 @@ public final class Merge<I extends Merge.Input> {
         /** Returns true if the input has a record now. */
         boolean hasNext();
 
-        /** Returns the position of that record. */
+        /** Returns the position of that record. It is always the same object. */
         Position position();
 
         /** Returns the first {@linkplain Frontier round} that began after that record was in the log. */
@@ -47,17 +47,17 @@ public final class Merge<I extends Merge.Input> {
         Position frontier(long round);
     }
 
-    private record Entry<I extends Input>(I input, int rank) implements Comparable<Entry<I>> {
+    private record Entry<I extends Input>(I input, Position position, int rank) implements Comparable<Entry<I>> {
         @Override
         public int compareTo(Entry<I> other) {
-            int order = input.position().compareTo(other.input.position());
+            int order = position.compareTo(other.position);
             return order != 0 ? order : rank - other.rank;
         }
     }
 
     /** @param inputs if positions are equal, the record of an earlier input comes first */
     public Merge(List<I> inputs) {
-        inputs.forEach(input -> empty.add(new Entry<>(input, empty.size())));
+        inputs.forEach(input -> empty.add(new Entry<>(input, input.position(), empty.size())));
     }
 
     /** Looks at the empty inputs again. Must be called before {@link #next} if they may have changed. */

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.time;
 
+import static io.splashdam.streams.engine.time.Varlongs.read;
+import io.splashdam.state.ByteSink;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -20,54 +23,67 @@ import java.util.TreeMap;
  * @param writers the progress of those writers of the partition that the offset does not describe
  */
 public record MergeState(Position frontier, Map<Long, WriterTime> times, SortedMap<Long, Progress> writers) {
-    public static final MergeState NONE = decode(List.of());
+    public static final MergeState NONE = decode(ByteBuffer.allocate(0));
 
     /** Says that the records of a writer have been processed up to a row (exclusive), and their logical time. */
     public record Progress(long nextRow, long logicalTimeMs) {}
 
-    /** Returns no numbers if there is nothing to keep. */
-    public List<Long> encode() {
-        List<Long> numbers = new ArrayList<>();
+    /** Returns no bytes if there is nothing to keep. */
+    public ByteBuffer encode() {
         if (frontier.length() == 0 && times.isEmpty() && writers.isEmpty()) {
-            return numbers;
+            return ByteBuffer.allocate(0);
         }
-        numbers.add((long) frontier.length());
+        ByteSink bytes = new ByteSink(64);
+        bytes.writeVarlong(frontier.length());
         for (int i = 0; i < frontier.length(); i++) {
-            numbers.add(frontier.number(i));
+            bytes.writeVarlong(frontier.number(i));
         }
-        numbers.add((long) times.size());
-        times.forEach((topic, time) -> numbers.addAll(
-                List.of(topic, time.watermarkMs(), time.isIdle() ? 1L : 0L, Stamp.encodeHeld(time.heldMs()))));
+        bytes.writeVarlong(times.size());
+        times.forEach((topic, time) -> {
+            bytes.writeVarlong(topic);
+            bytes.writeVarlong(time.watermarkMs());
+            bytes.writeVarlong(time.isIdle() ? 1 : 0);
+            bytes.writeVarlong(Stamp.encodeHeld(time.heldMs()));
+        });
         long previous = 0;
         Progress before = new Progress(0, 0);
         for (var each : writers.entrySet()) {
-            numbers.add(each.getKey() - previous);
-            numbers.add(each.getValue().nextRow - before.nextRow);
-            numbers.add(each.getValue().logicalTimeMs - before.logicalTimeMs);
+            bytes.writeVarlong(each.getKey() - previous);
+            bytes.writeVarlong(each.getValue().nextRow - before.nextRow);
+            bytes.writeVarlong(each.getValue().logicalTimeMs - before.logicalTimeMs);
             previous = each.getKey();
             before = each.getValue();
         }
-        return numbers;
+        return ByteBuffer.wrap(bytes.array(), 0, bytes.size());
     }
 
-    public static MergeState decode(List<Long> numbers) {
-        Iterator<Long> next = numbers.iterator();
-        Position frontier = new Position();
-        for (long left = next.hasNext() ? next.next() : 0; left > 0; left--) {
-            frontier.append(next.next());
-        }
-        Map<Long, WriterTime> times = new TreeMap<>();
-        for (long left = next.hasNext() ? next.next() : 0; left > 0; left--) {
-            times.put(next.next(), new WriterTime(next.next(), next.next() != 0, Stamp.decodeHeld(next.next())));
-        }
-        SortedMap<Long, Progress> writers = new TreeMap<>();
+    public static MergeState decode(ByteBuffer encoded) {
+        ByteBuffer bytes = encoded.duplicate();
+        MergeState state = readOfTask(bytes);
         long writer = 0;
         Progress progress = new Progress(0, 0);
-        while (next.hasNext()) {
-            writer += next.next();
-            progress = new Progress(progress.nextRow + next.next(), progress.logicalTimeMs + next.next());
-            writers.put(writer, progress);
+        while (bytes.hasRemaining()) {
+            writer += read(bytes);
+            progress = new Progress(progress.nextRow + read(bytes), progress.logicalTimeMs + read(bytes));
+            state.writers.put(writer, progress);
         }
-        return new MergeState(frontier, times, writers);
+        return state;
+    }
+
+    /** Leaves out the writers, which other tasks do not need. */
+    public static MergeState decodeOfTask(ByteBuffer encoded) {
+        return readOfTask(encoded.duplicate());
+    }
+
+    private static MergeState readOfTask(ByteBuffer bytes) {
+        Position frontier = new Position();
+        for (long left = bytes.hasRemaining() ? read(bytes) : 0; left > 0; left--) {
+            frontier.append(read(bytes));
+        }
+        Map<Long, WriterTime> times = new TreeMap<>();
+        for (long left = bytes.hasRemaining() ? read(bytes) : 0; left > 0; left--) {
+            times.put(read(bytes), new WriterTime(read(bytes), read(bytes) != 0, Stamp.decodeHeld(read(bytes))));
+        }
+        return new MergeState(frontier, times, new TreeMap<>());
     }
 }

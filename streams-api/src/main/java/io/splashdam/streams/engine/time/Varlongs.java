@@ -3,11 +3,11 @@ package io.splashdam.streams.engine.time;
 import java.nio.ByteBuffer;
 
 /** Reads what {@link io.splashdam.state.ByteSink#writeVarlong} has written. */
-public final class Varlongs {
+final class Varlongs {
     private Varlongs() {}
 
     /** @throws java.nio.BufferUnderflowException if the number is incomplete */
-    public static long read(ByteBuffer bytes) {
+    static long read(ByteBuffer bytes) {
         long value = 0;
         for (int shift = 0; ; shift += 7) {
             byte next = bytes.get();

@@ -9,17 +9,20 @@ package io.splashdam.streams.engine.time;
 public final class WriterClock implements WatermarkInput {
     private final Frontier promises = new Frontier();
     private final Stamp record;
-    private Promise promise = Promise.NONE;
+    private final long boundMs;
+    private final Runnable onChange;
 
     /** The round of the last record that has been read. */
     private long round;
 
-    /** True while the writer has records that have not been processed. */
-    private boolean isPending;
+    private long watermarkMs = NONE;
+    private boolean isIdle;
+    private long heldMs = HeldTimes.NOTHING;
 
-    /** @param record is changed for each record that is read */
-    public WriterClock(Stamp record) {
+    WriterClock(Stamp record, long boundMs, Runnable onChange) {
         this.record = record;
+        this.boundMs = boundMs;
+        this.onChange = onChange;
     }
 
     /** See {@link Frontier#add}. */
@@ -30,39 +33,44 @@ public final class WriterClock implements WatermarkInput {
     /** Called when a record has been read into the stamp. */
     public void onRecord(long ofRound) {
         round = ofRound;
-        isPending = true;
+        // While a record waits, the watermark of its task stays behind its logical time anyway.
+        boolean isImplied = record.watermarkMs() >= record.position().timeMs() - boundMs;
+        set(isImplied ? Long.MAX_VALUE : record.watermarkMs(), false, record.heldMs());
     }
 
     /** Called when all records of the writer before an offset have been processed, and no later one has been read. */
     public Promise onEmpty(long offset) {
-        isPending = false;
-        promise = promises.at(offset);
+        Promise promise = promises.at(offset);
+        WriterTime promised = promise.time();
+        // A promise may have been made before the last record was written.
+        boolean isNewer = promise.frontier(round).compareTo(record.position()) >= 0;
+        set(
+                Math.max(record.watermarkMs(), promised.watermarkMs()),
+                isNewer && promised.isIdle(),
+                isNewer ? promised.heldMs() : Math.min(promised.heldMs(), record.heldMs()));
         return promise;
     }
 
-    /** A promise may have been made before the last record was written. */
-    private boolean isPromiseNewer() {
-        return !isPending && promise.frontier(round).compareTo(record.position()) >= 0;
+    private void set(long nextWatermarkMs, boolean isIdleNow, long nextHeldMs) {
+        if (nextWatermarkMs != watermarkMs || isIdleNow != isIdle || nextHeldMs != heldMs) {
+            watermarkMs = nextWatermarkMs;
+            isIdle = isIdleNow;
+            heldMs = nextHeldMs;
+            onChange.run();
+        }
     }
 
     @Override
     public long watermarkMs() {
-        return Math.max(record.watermarkMs(), promise.time().watermarkMs());
+        return watermarkMs;
     }
 
     @Override
     public boolean isIdle() {
-        return promise.time().isIdle() && isPromiseNewer();
+        return isIdle;
     }
 
-    /** Returns a time that is not after any record that the writer holds. */
-    public long heldMs() {
-        if (isPending) {
-            return record.heldMs();
-        }
-
-        return isPromiseNewer()
-                ? promise.time().heldMs()
-                : Math.min(promise.time().heldMs(), record.heldMs());
+    long heldMs() {
+        return heldMs;
     }
 }

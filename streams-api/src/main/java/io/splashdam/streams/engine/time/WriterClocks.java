@@ -1,0 +1,58 @@
+package io.splashdam.streams.engine.time;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Combines the times of the writers of one partition. They are combined again only if one has changed, which most records
+ * do not cause.
+ *
+ * <p>Pure. Owned by the stream thread.
+ */
+public final class WriterClocks implements WatermarkInput {
+    private final List<WriterClock> writers = new ArrayList<>();
+    private final CombinedWatermark watermark = new CombinedWatermark();
+    private final long boundMs;
+    private long heldMs = HeldTimes.NOTHING;
+    private boolean hasChanged;
+
+    /** @param boundMs see {@link OrderPlan#watermarkBoundMs} */
+    public WriterClocks(long boundMs) {
+        this.boundMs = boundMs;
+    }
+
+    /** Adds a writer whose records are read into a stamp. */
+    public WriterClock add(Stamp record) {
+        WriterClock writer = new WriterClock(record, boundMs, () -> hasChanged = true);
+        writers.add(writer);
+        watermark.add(writer);
+        return writer;
+    }
+
+    private WriterClocks updated() {
+        if (hasChanged) {
+            hasChanged = false;
+            watermark.update();
+            heldMs = HeldTimes.NOTHING;
+            for (WriterClock writer : writers) {
+                heldMs = Math.min(heldMs, writer.heldMs());
+            }
+        }
+        return this;
+    }
+
+    @Override
+    public long watermarkMs() {
+        return updated().watermark.watermarkMs();
+    }
+
+    @Override
+    public boolean isIdle() {
+        return updated().watermark.isIdle();
+    }
+
+    /** Returns a time that is not after any record that a writer holds. */
+    public long heldMs() {
+        return updated().heldMs;
+    }
+}
