@@ -100,6 +100,9 @@ public interface OperatorContext {
      */
     boolean isCaching();
 
+    /** Returns true if a later operator can observe the order and the number of this node's results. */
+    boolean areResultsObserved();
+
     /** Returns true in the test driver, where no cache holds a change beyond its input record. */
     boolean commitsEachRecord();
 

@@ -18,6 +18,10 @@ public final class Punctuations {
     private final TaskMeter meter;
     private final List<Scheduled> byStreamTime = new ArrayList<>();
     private final List<Scheduled> byWallClock = new ArrayList<>();
+    private final List<Expiration> expirations = new ArrayList<>();
+
+    /** Deletes the expired rows of an operator's table. */
+    public record Expiration(String operator, Runnable action) {}
 
     /**
      * Creates an empty schedule.
@@ -91,6 +95,16 @@ public final class Punctuations {
         }
         list.add(scheduled);
         return scheduled;
+    }
+
+    /** Adds an action that runs after each record of the task and its punctuations, unless the task uses watermarks. */
+    public void addExpiration(String operator, Runnable action) {
+        Runnable guarded = () -> OperatorFailureHandler.run(operatorFailureHandler, operator, action::run);
+        expirations.add(new Expiration(operator, () -> meter.of(operator).run(guarded)));
+    }
+
+    public List<Expiration> expirations() {
+        return expirations;
     }
 
     /** Returns true if a punctuation by stream time is scheduled. */

@@ -278,7 +278,7 @@ public final class TaskBuilder {
                         environment.order().sequencer().gate(stages.of(source.name()), stages.of(own.name()))));
             }
         }
-        return new TaskInput(source, contextOf(source), format, policy, meter, processors);
+        return new TaskInput(source, contextOf(source), format, policy, meter, processors, node -> gate(stages.of(source.name()), stages.of(node)));
     }
 
     private RecordFormat format(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
@@ -510,7 +510,12 @@ public final class TaskBuilder {
             return environment.isCaching()
                     // Event time would overtake changes that are held back until the commit.
                     && !taskProgress.usesWatermarks()
-                    && part.childrenOf(node.name()).stream().noneMatch(child -> order.needsOrder(part, child.name()));
+                    && !areResultsObserved();
+        }
+
+        @Override
+        public boolean areResultsObserved() {
+            return part.childrenOf(node.name()).stream().anyMatch(child -> order.needsOrder(part, child.name()));
         }
 
         @Override

@@ -26,6 +26,7 @@ import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -75,6 +76,9 @@ public final class TaskInput {
     /** Empty if all processors have the stream time of the task. */
     private final List<Processor> processors;
 
+    /** Returns the gate between this source and a node, or null if no asynchronous call lies between them. */
+    private final Function<String, Sequencer.@Nullable Gate> gateTo;
+
     /** A processor whose stream time waits for asynchronous calls or held records. */
     record Processor(String node, EventClock clock, Sequencer.Gate gate) {}
 
@@ -84,9 +88,11 @@ public final class TaskInput {
             RecordFormat format,
             FailurePolicy policy,
             TaskMeter taskMeter,
-            List<Processor> processors) {
-        this.clock = source.clock();
+            List<Processor> processors,
+            Function<String, Sequencer.@Nullable Gate> gateTo) {
+ this.clock = source.clock();
         this.processors = processors;
+        this.gateTo = gateTo;
         this.taskMeter = taskMeter;
         this.meter = taskMeter.of(node.name());
         this.source = source;
@@ -252,6 +258,21 @@ public final class TaskInput {
         } else {
             processors.forEach(each ->
                     each.gate.run(() -> punctuations.runByStreamTime(each.node, progress.streamTimeMs(each.node))));
+        }
+        expireRows();
+    }
+
+    /** The deletions of one table can advance the time of a table that it is joined with, so there are several passes. */
+    private void expireRows() {
+        List<Punctuations.Expiration> all = punctuations.expirations();
+        for (int i = 0; i < all.size() * all.size(); i++) {
+            Punctuations.Expiration next = all.get(i % all.size());
+            Sequencer.Gate gate = gateTo.apply(next.operator());
+            if (gate == null) {
+                next.action().run();
+            } else {
+                gate.run(next.action());
+            }
         }
     }
 

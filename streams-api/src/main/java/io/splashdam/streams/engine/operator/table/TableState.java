@@ -81,6 +81,10 @@ public final class TableState {
         if (isOldValueSent && isCaching) {
             this.store.keepCommittedValues();
         }
+        if (expiry != null && context.areResultsObserved()) {
+            // The place of a deletion among the other records must not depend on when commits happen.
+            context.punctuations().addExpiration(context.name(), this::flushIfExpired);
+        }
     }
 
     private static @Nullable StoreExpiry expiry(OperatorContext context, RawStore store) {
@@ -240,6 +244,12 @@ public final class TableState {
     /** Returns true if the next commit has expired rows to delete; see {@link Operator#onWatermark}. */
     boolean onWatermark(long watermarkMs) {
         return expiry != null && expiry.onWatermark(watermarkMs);
+    }
+
+    private void flushIfExpired() {
+        if (expiry != null && expiry.hasExpired()) {
+            flush();
+        }
     }
 
     /** Deletes expired rows, and forwards the cached changes. */
