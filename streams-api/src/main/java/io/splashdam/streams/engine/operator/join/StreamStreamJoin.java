@@ -237,7 +237,8 @@ public final class StreamStreamJoin implements Operator {
         }
         long graceMs = plan.windows().gracePeriodMs();
         // Kafka Streams may release a record long after its time. Behind a watermark, it would then be late.
-        boolean isExact = taskProgress.usesWatermarks();
+        // The delay also depends on restarts, which must not change the results of an ordered task.
+        boolean isExact = taskProgress.usesWatermarks() || others.entries().hasClock();
         long shortestMs = (isExact ? Math.min(beforeMs, afterMs) : afterMs) + graceMs;
         if (!time.mayHaveExpired(shortestMs)) {
             return false;

@@ -83,7 +83,7 @@ public final class SessionAggregate implements Operator {
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
         }
-        taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::advance);
+        taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::resume);
         this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
         table.declareHeld(clock, store::latestEndMs, () -> streamTimeMs - graceMs - gapMs);
     }
@@ -102,6 +102,12 @@ public final class SessionAggregate implements Operator {
         if (streamTimeMs == TaskProgress.NONE) {
             streamTimeMs = taskProgress.usesWatermarks() ? store.streamTimeMs() : store.storedStreamTimeMs();
         }
+    }
+
+    /** The store knows only the segment of its time, so it would return expired sessions again after a restart. */
+    private void resume(long timeMs) {
+        advance(timeMs);
+        store.advance(timeMs);
     }
 
     private void advance(long timeMs) {
