@@ -54,11 +54,7 @@ public final class SimulatedThread {
         }
 
         public TaskPlan plan(LogClient log) {
-            List<OrderPlan.Application> all = pipeline.entrySet().stream()
-                    .map(each -> new OrderPlan.Application(each.getKey(), each.getValue()))
-                    .toList();
-            return TaskPlan.of(topology(), log::partitionCount, exchange)
-                    .withOrder(new OrderPlan(id, exchange == Exchange.LOCAL, all), log::partitionCount);
+            return TaskPlan.of(topology(), log::partitionCount, exchange).withOrder(order(id, exchange, pipeline), log::partitionCount);
         }
 
         @Override
@@ -187,6 +183,11 @@ public final class SimulatedThread {
         engine.close();
     }
 
+    public static OrderPlan order(String id, Exchange exchange, Map<String, ProcessorTopology> pipeline) {
+        List<OrderPlan.Application> all = pipeline.entrySet().stream().map(each -> new OrderPlan.Application(each.getKey(), each.getValue())).toList();
+        return new OrderPlan(id, exchange == Exchange.LOCAL, all);
+    }
+
     /** Creates a task without an engine. It has empty stores and no caches, and all its sinks write to {@code outputs}. */
     public static Task plainTask(
             String id,
@@ -216,8 +217,12 @@ public final class SimulatedThread {
                 1_800_000_000_000L,
                 new Turn(),
                 TaskOrder.none());
-        return new TaskBuilder(topology, part, partition, environment)
-                .build(stores.open(part, partition, stores.cacheSize(1)));
+        StateStores opened = stores.open(part, partition, stores.cacheSize(1));
+        if (opened != null) {
+            // Stores with a clock give sessions and outer joins the exact limits that they have in an ordered task.
+            opened.all().forEach(store -> store.setClock(timestampMs -> timestampMs));
+        }
+        return new TaskBuilder(topology, part, partition, environment).build(opened);
     }
 
     private final class Tasks implements ThreadTasks {

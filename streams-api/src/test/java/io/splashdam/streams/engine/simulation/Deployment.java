@@ -29,7 +29,7 @@ final class Deployment {
     private final Random random;
     private final InstantSource clock;
     private final int bufferBytes;
-    private final TaskPlan plan;
+    private TaskPlan plan;
     private final GroupLayout layout;
     private final List<Instance> instances = new ArrayList<>();
     private final List<TaskId> unassigned = new ArrayList<>();
@@ -59,8 +59,7 @@ final class Deployment {
                 id,
                 pipeline.applications(),
                 random.nextInt(4) == 0
-                                && RandomPipeline.allowsLocalExchange(
-                                        pipeline.applications().get(id), pipeline)
+                                && (RandomPipeline.COMPARES_CYCLES || pipeline.outputs().isEmpty() || !Cycles.existIn(pipeline, id, Exchange.LOCAL))
                         ? Exchange.LOCAL
                         : Exchange.PACKED,
                 Pipeline.serdes(Map.of("exchange.buffer.bytes", bufferBytes)),
@@ -170,6 +169,12 @@ final class Deployment {
         } else {
             instance.thread.writeStores();
         }
+    }
+
+    /** Crashes all instances. They start again with {@code processing.order=arrival}. */
+    void switchToArrival() {
+        instances.stream().filter(instance -> instance.thread != null).forEach(this::crash);
+        plan = TaskPlan.of(application.topology(), log::partitionCount, application.exchange());
     }
 
     private void crash(Instance instance) {

@@ -5,8 +5,12 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,6 +28,9 @@ final class Flows {
     private final List<Flow> all = new ArrayList<>();
     private final Set<Flow> unused = new LinkedHashSet<>();
     private final List<Flow> taken = new ArrayList<>();
+
+    /** For each table, its own name and those of the tables from which it is derived. */
+    private final Map<Flow, Set<String>> ancestors = new HashMap<>();
 
     /**
      * Represents either a stream or a table.
@@ -54,13 +61,21 @@ final class Flows {
     }
 
     private Flow take(boolean isTable) {
-        Predicate<Flow> fits = flow -> (flow.table() != null) == isTable && !taken.contains(flow);
+        Predicate<Flow> fits = flow -> (flow.table() != null) == isTable && !taken.contains(flow) && !isRelatedToTaken(flow);
         List<Flow> candidates =
                 (random.nextInt(5) == 0 ? all : unused).stream().filter(fits).toList();
         if (candidates.isEmpty() && random.nextInt(3) == 0) {
             candidates = all.stream().filter(fits).toList();
         }
         return take(candidates.isEmpty() ? input(isTable) : candidates.get(random.nextInt(candidates.size())));
+    }
+
+    /**
+     * A table is not joined with a table that is derived from the same rows. As in Kafka Streams, such a join loses
+     * deletions, unless a cache merges them with the insertions.
+     */
+    private boolean isRelatedToTaken(Flow flow) {
+        return taken.stream().anyMatch(other -> !Collections.disjoint(ancestors.get(flow), ancestors.get(other)));
     }
 
     private Flow take(Flow flow) {
@@ -99,6 +114,12 @@ final class Flows {
     }
 
     private Flow register(Flow flow) {
+        Set<String> names = new HashSet<>();
+        if (flow.table() != null) {
+            names.add(flow.name());
+            taken.forEach(input -> names.addAll(ancestors.get(input)));
+        }
+        ancestors.put(flow, names);
         all.add(flow);
         unused.add(flow);
         return flow;

@@ -39,7 +39,9 @@ record Pipeline(
         /** Every record counts. */
         STREAM,
         /** The last value of each key counts, and null deletes a key. */
-        TABLE
+        TABLE,
+        /** Like {@link #TABLE}, but each key has only one record. */
+        FINAL
     }
 
     Pipeline() {

@@ -16,7 +16,7 @@ final class RandomInput {
     static final int KEYS = 8;
 
     /** All timestamps are multiples of this. Event times of {@link Pipeline#RAW} are not, and so are never equal to them. */
-    private static final int TICK_MS = 100;
+    static final int TICK_MS = 100;
 
     private final Pipeline pipeline;
     private final Random random;
@@ -31,17 +31,17 @@ final class RandomInput {
     /** The numbers of the records for which a partition is active. */
     private record Period(int first, int end) {}
 
-    private RandomInput(Pipeline pipeline, Random random, boolean isLive) {
+    private RandomInput(Pipeline pipeline, Random random, boolean isLive, int maxDisorderMs) {
         this.pipeline = pipeline;
         this.random = random;
         this.isLive = isLive;
         this.count = Integer.getInteger("simulation.records", 20 + random.nextInt(100));
-        this.maxDisorderTicks = random.nextInt(3) * 10;
+        this.maxDisorderTicks = maxDisorderMs / TICK_MS;
     }
 
     /** Returns records in the order of their positions. If {@code isLive}, the readers of extracted timestamps see that order too. */
-    static List<SourceRecord> of(Pipeline pipeline, Random random, boolean isLive) {
-        RandomInput input = new RandomInput(pipeline, random, isLive);
+    static List<SourceRecord> of(Pipeline pipeline, Random random, boolean isLive, int maxDisorderMs) {
+        RandomInput input = new RandomInput(pipeline, random, isLive, maxDisorderMs);
         List<String> topics = List.copyOf(pipeline.inputs().keySet());
         int maxStepTicks = 1 + random.nextInt(4);
         long timeMs = 100_000;

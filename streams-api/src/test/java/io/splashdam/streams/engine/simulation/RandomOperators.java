@@ -187,7 +187,7 @@ final class RandomOperators {
         KTable<String, String> joined = random.nextBoolean()
                 ? left.join(right, foreignKey, Values::combine)
                 : left.leftJoin(right, foreignKey, Values::combine);
-        if (RandomPipeline.HAS_CYCLES) {
+        if (RandomPipeline.COMPARES_CYCLES) {
             flows.add("foreign-key join", joined);
         } else {
             String topic = flows.output(Pipeline.Kind.TABLE);

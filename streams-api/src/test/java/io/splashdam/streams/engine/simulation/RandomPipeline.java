@@ -3,49 +3,51 @@ package io.splashdam.streams.engine.simulation;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.TaskPlan;
-import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Generates a chain of up to three applications. The same seed gives the same pipeline. */
 final class RandomPipeline {
-    /**
-     * Adds topics that lead back to the sub-topology from which their records come, and operators behind foreign-key
-     * joins. The engine does not order these yet.
-     */
-    static final boolean HAS_CYCLES = Boolean.getBoolean("simulation.cycles");
+    /** Compares the results of topologies that the engine does not order yet; see {@link Cycles}. */
+    static final boolean COMPARES_CYCLES = Boolean.getBoolean("simulation.cycles");
 
     private RandomPipeline() {}
 
-    /** @param calls null for the reference, which calls the function of {@code mapAsync} directly */
-    static Pipeline of(long seed, OpenCalls calls) {
-        Random random = new Random(seed);
+    static Scenario scenario(Random random, OpenCalls calls) {
+        long seed = findSeed(random, calls);
+        Pipeline pipeline = of(seed, calls);
+        boolean isLive = random.nextBoolean();
+        List<SourceRecord> input = RandomInput.of(pipeline, random, isLive, random.nextInt(3) * 1_000);
+        if (!COMPARES_CYCLES && Cycles.existIn(pipeline)) {
+            pipeline.outputs().clear();
+            pipeline.description().add("has a cycle, and only has to come to its end");
+            return new Scenario(pipeline, input, isLive, false, new Results(Map.of()));
+        }
+        return new Scenario(pipeline, input, isLive, false, Reference.run(of(seed, null), input));
+    }
+
+    /** Returns the seed of a pipeline that can start. */
+    private static long findSeed(Random random, OpenCalls calls) {
         while (true) {
+            long seed = random.nextLong();
             try {
-                Pipeline pipeline = generate(random, calls);
+                Pipeline pipeline = of(seed, calls);
                 pipeline.applications().values().forEach(topology -> TaskPlan.of(topology, pipeline::partitionCount));
-                if (HAS_CYCLES || pipeline.applications().values().stream().noneMatch(RandomPipeline::hasCycle)) {
-                    return pipeline;
-                }
+                return seed;
             } catch (TopologyException | StartFailure refused) {
-                // For example, joined topics have different numbers of partitions. The next attempt is another
-                // pipeline.
+                // For example, joined topics have different numbers of partitions.
             }
         }
     }
 
-    private static Pipeline generate(Random random, OpenCalls calls) {
+    /** @param calls null for the reference, which calls the function of {@code mapAsync} directly */
+    private static Pipeline of(long seed, OpenCalls calls) {
+        Random random = new Random(seed);
         Pipeline pipeline = new Pipeline();
         int partitions = 1 + random.nextInt(5);
         boolean hasLoader = random.nextInt(8) == 0;
@@ -93,47 +95,4 @@ final class RandomPipeline {
         pipeline.description().add("loader: raw, selectKey, to timed");
     }
 
-    /** Returns true if a topology can have {@code exchange=local}, with which sub-topologies advance in groups. */
-    static boolean allowsLocalExchange(ProcessorTopology topology, Pipeline pipeline) {
-        return HAS_CYCLES
-                || !hasCycle(TaskPlan.of(topology, pipeline::partitionCount).groups(), topology::isRepartition);
-    }
-
-    /** Ignores the responses of foreign-key joins if nothing observes their order. A topic never leads to an earlier application. */
-    private static boolean hasCycle(ProcessorTopology topology) {
-        return topology.subTopologies().stream().anyMatch(RandomPipeline::hasProcessorAndResponses)
-                || hasCycle(topology.subTopologies().stream().map(List::of).toList(), RandomPipeline::hasResponses);
-    }
-
-    /** The responses of a foreign-key join advance the stream time of the processors in their task. */
-    private static boolean hasProcessorAndResponses(SubTopology part) {
-        return part.sources().stream()
-                        .flatMap(source -> source.topics().stream())
-                        .anyMatch(RandomPipeline::hasResponses)
-                && part.nodes().stream()
-                        .anyMatch(node -> node instanceof ProcessorNode processor
-                                && processor.operator().isCustom());
-    }
-
-    private static boolean hasResponses(String topic) {
-        return topic.contains("SUBSCRIPTION-RESPONSE");
-    }
-
-    private static boolean hasCycle(List<List<SubTopology>> groups, Predicate<String> isIgnored) {
-        List<List<SubTopology>> left = new ArrayList<>(groups);
-        while (!left.isEmpty()) {
-            Set<String> written = left.stream()
-                    .flatMap(List::stream)
-                    .flatMap(part -> part.sinks().stream())
-                    .map(SinkNode::topic)
-                    .filter(isIgnored.negate())
-                    .collect(Collectors.toSet());
-            if (!left.removeIf(group -> group.stream()
-                    .flatMap(part -> part.sources().stream())
-                    .allMatch(source -> Collections.disjoint(source.topics(), written)))) {
-                return true;
-            }
-        }
-        return false;
-    }
 }

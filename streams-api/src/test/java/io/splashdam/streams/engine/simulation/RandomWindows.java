@@ -7,7 +7,6 @@ import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
-import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
@@ -16,12 +15,10 @@ import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindowedKStream;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Windowed;
-import io.splashdam.streams.state.SessionStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.common.utils.Bytes;
 
 /** Adds random operators with windows to an application. Their late records are results too. */
 final class RandomWindows {
@@ -52,7 +49,7 @@ final class RandomWindows {
             table = grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(size, grace))
                     .withLateRecords(late)
                     .emitStrategy(emit)
-                    .aggregate(() -> "", APPEND, (key, first, second) -> Values.combine(first, second), sessionStore());
+                    .aggregate(() -> "", APPEND, (key, first, second) -> Values.combine(first, second));
         } else {
             TimeWindowedKStream<String, String> windowed = kind.equals("sliding")
                     ? grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(size, grace))
@@ -68,12 +65,6 @@ final class RandomWindows {
                         .formatted(isByKey ? "groupByKey" : "groupBy", kind, size, grace, late),
                 table,
                 isOnClose);
-    }
-
-    /** With a cache, a record can merge with an expired session until the next restart (ADR 66). */
-    private Materialized<String, String, SessionStore<Bytes, byte[]>> sessionStore() {
-        Materialized<String, String, SessionStore<Bytes, byte[]>> store = Materialized.as(flows.newName());
-        return random.nextBoolean() ? store.withCachingDisabled() : store.withRetention(Duration.ofHours(1));
     }
 
     private void addResults(String name, KTable<Windowed<String>, String> table, boolean isOnClose) {

@@ -123,7 +123,7 @@ class ReferenceTest {
     private static void check(StreamsBuilder builder, Loop loop) {
         Pipeline pipeline = pipeline(builder);
         for (int seed = 0; seed < SEEDS; seed++) {
-            List<SourceRecord> input = RandomInput.of(pipeline, new Random(seed), false);
+            List<SourceRecord> input = RandomInput.of(pipeline, new Random(seed), false, seed % 3 * 1_000);
             List<String> records = new ArrayList<>();
             Map<String, String> rows = new TreeMap<>();
             loop.run(input, records, rows);

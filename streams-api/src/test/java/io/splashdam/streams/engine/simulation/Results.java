@@ -21,11 +21,12 @@ record Results(Map<String, List<String>> lines) {
         Map<String, List<String>> lines = new TreeMap<>();
         pipeline.outputs().forEach((topic, kind) -> {
             List<Message> all = records.apply(topic);
-            lines.put(
-                    topic,
-                    (kind == Pipeline.Kind.TABLE ? rows(all) : records(all))
-                            .sorted()
-                            .toList());
+            Stream<String> found = switch (kind) {
+                case STREAM -> records(all);
+                case TABLE -> rows(all);
+                case FINAL -> all.stream().map(each -> each.keyText() + "=" + each.valueText());
+            };
+            lines.put(topic, found.sorted().toList());
         });
         return new Results(lines);
     }
@@ -36,7 +37,7 @@ record Results(Map<String, List<String>> lines) {
         return rows.entrySet().stream().map(Object::toString);
     }
 
-    private static Stream<String> records(List<Message> all) {
+    static Stream<String> records(List<Message> all) {
         return all.stream().map(each -> each.keyText() + "=" + each.valueText() + "@" + each.timestampMs());
     }
 

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -10,7 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** Runs the pipeline of one seed with faults, lets it come to rest, and compares its results with the {@link Reference}. */
+/** Runs the pipeline of one seed with faults, lets it come to rest, and compares its results with the expected ones. */
 final class Simulation {
     private static final long STEP_MS = 20;
 
@@ -22,13 +23,11 @@ final class Simulation {
 
     private static final int MAX_STEPS = 100_000;
 
-    private final long pipelineSeed;
     private final Random random;
     private final OpenCalls calls = new OpenCalls();
     private final SimulatedLog log;
+    private final Scenario scenario;
     private final Pipeline pipeline;
-    private final boolean isLive;
-    private final List<SourceRecord> input;
     private final List<Deployment> deployments = new ArrayList<>();
 
     /** A fault happens in one of so many steps, or never if this is 0. */
@@ -42,22 +41,21 @@ final class Simulation {
     Simulation(long seed) {
         // The first numbers of generators with neighbouring seeds are similar.
         random = new Random(new SplittableRandom(seed).nextLong());
-        pipelineSeed = random.nextLong();
-        pipeline = RandomPipeline.of(pipelineSeed, calls);
-        isLive = random.nextBoolean();
-        input = RandomInput.of(pipeline, new Random(random.nextLong()), isLive);
+        InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
+        scenario = random.nextInt(3) == 0 ? RandomHolds.scenario(random, calls, clock) : RandomPipeline.scenario(random, calls);
+        pipeline = scenario.pipeline();
         faultInterval = random.nextInt(4) * 6;
         markerSlowness = 1 + random.nextInt(4);
         log = new SimulatedLog(random, random.nextInt(3) > 0);
         pipeline.partitions().forEach((topic, count) -> log.createTopicIfAbsent(topic, count, Map.of()));
         for (String id : pipeline.applications().keySet()) {
-            deployments.add(new Deployment(id, pipeline, log, calls, random, () -> Instant.ofEpochMilli(nowMs)));
+            deployments.add(new Deployment(id, pipeline, log, calls, random, clock));
         }
     }
 
     /** Returns the number of results that have been compared. */
     int run() {
-        Results expected = Reference.run(RandomPipeline.of(pipelineSeed, null), input);
+        Results expected = scenario.expected();
         try {
             runWithFaults();
             runToRest(expected);
@@ -68,14 +66,19 @@ final class Simulation {
     }
 
     private void runWithFaults() {
+        List<SourceRecord> input = scenario.input();
         Deque<SourceRecord> left = new ArrayDeque<>(input);
-        append(left, isLive ? random.nextInt(2) * random.nextInt(input.size() + 1) : input.size());
+        append(left, scenario.isLive() ? random.nextInt(2) * random.nextInt(input.size() + 1) : input.size());
         int maxBurst = 1 + random.nextInt(8);
-        for (int steps = 30 + random.nextInt(100); steps > 0 || !left.isEmpty(); steps--) {
+        int faultySteps = 30 + random.nextInt(100);
+        for (int steps = faultySteps; steps > 0 || !left.isEmpty(); steps--) {
             if (random.nextInt(3) == 0) {
                 append(left, 1 + random.nextInt(maxBurst));
             }
             step();
+            if (scenario.switchesToArrival() && steps == faultySteps / 3) {
+                deployments.get(deployments.size() - 1).switchToArrival();
+            }
             if (faultInterval > 0 && random.nextInt(faultInterval) == 0) {
                 deployments.get(random.nextInt(deployments.size())).disturb();
             }
@@ -135,7 +138,7 @@ final class Simulation {
         List<String> lines = new ArrayList<>(pipeline.description());
         lines.add("%s, %s log, fault interval %d, partitions %s"
                 .formatted(
-                        isLive ? "live" : "backlog",
+                        scenario.isLive() ? "live" : "backlog",
                         log.isRemote() ? "remote" : "embedded",
                         faultInterval,
                         pipeline.partitions()));

@@ -1,0 +1,61 @@
+package io.splashdam.streams.engine.simulation;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Computes windows and joins without the engine, as the lines of {@link Results}. No record is late. */
+final class PlainLoops {
+    private PlainLoops() {}
+
+    static Stream<String> windows(List<Message> records, long sizeMs, long advanceMs) {
+        Map<String, Integer> counts = new HashMap<>();
+        for (Message record : records) {
+            long timeMs = record.timestampMs();
+            for (long startMs = timeMs - timeMs % advanceMs; startMs + sizeMs > timeMs; startMs -= advanceMs) {
+                counts.merge(record.keyText() + "/" + startMs + "-" + (startMs + sizeMs), 1, Integer::sum);
+            }
+        }
+        return counts.entrySet().stream().map(Object::toString);
+    }
+
+    static Stream<String> sessions(List<Message> records, long gapMs) {
+        List<String> lines = new ArrayList<>();
+        records.stream().collect(Collectors.groupingBy(Message::keyText)).forEach((key, ofKey) -> {
+            long[] timesMs = ofKey.stream().mapToLong(Message::timestampMs).sorted().toArray();
+            int first = 0;
+            for (int last = 0; last < timesMs.length; last++) {
+                if (last == timesMs.length - 1 || timesMs[last + 1] - timesMs[last] > gapMs) {
+                    lines.add(key + "/" + timesMs[first] + "-" + timesMs[last] + "=" + (last - first + 1));
+                    first = last + 1;
+                }
+            }
+        });
+        return lines.stream();
+    }
+
+    static Stream<String> join(List<Message> lefts, List<Message> rights, long differenceMs, boolean isOuter) {
+        List<Message> joined = new ArrayList<>();
+        List<Message> leftsAlone = new ArrayList<>(isOuter ? lefts : List.of());
+        List<Message> rightsAlone = new ArrayList<>(isOuter ? rights : List.of());
+        for (Message left : lefts) {
+            for (Message right : rights) {
+                if (left.keyText().equals(right.keyText()) && Math.abs(left.timestampMs() - right.timestampMs()) <= differenceMs) {
+                    joined.add(pair(left.timestampMs() > right.timestampMs() ? left : right, left.valueText(), right.valueText()));
+                    leftsAlone.remove(left);
+                    rightsAlone.remove(right);
+                }
+            }
+        }
+        leftsAlone.forEach(left -> joined.add(pair(left, left.valueText(), null)));
+        rightsAlone.forEach(right -> joined.add(pair(right, null, right.valueText())));
+        return Results.records(joined);
+    }
+
+    private static Message pair(Message later, String left, String right) {
+        return Message.of(later.timestampMs(), later.keyText(), Values.combine(left, right));
+    }
+}

@@ -1,0 +1,241 @@
+package io.splashdam.streams.engine.simulation;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.KGroupedStream;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Retry;
+import io.splashdam.streams.kstream.SessionWindows;
+import io.splashdam.streams.kstream.StreamJoined;
+import io.splashdam.streams.kstream.Suppressed;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.kstream.Windowed;
+import io.splashdam.streams.state.Stores;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
+
+/**
+ * Generates pipelines with watermarks, delays and retries before a window, a join or a processor. Delays and retries
+ * change the order, so the {@link Reference} does not apply. Instead, the bound of the watermarks or the grace period
+ * covers the disorder of the input. No record may then be late, and {@link PlainLoops} give the results.
+ */
+final class RandomHolds {
+    private static final String RESULTS = "results";
+    private static final String LATE = "late";
+
+    /** The value of the last record of each partition, whose watermark closes all windows. */
+    private static final String END = "end";
+
+    private final Pipeline pipeline = new Pipeline();
+    private final Random random;
+    private final OpenCalls calls;
+    private final InstantSource clock;
+    private final int partitions;
+    private final int disorderMs;
+    private final boolean isLive;
+    private final boolean switchesToArrival;
+    private final boolean hasWatermarks;
+    private StreamsBuilder builder = new StreamsBuilder();
+    private boolean hasHolds;
+    private boolean hasOwnTopics;
+
+    /** A stream, and how a plain loop computes its records from the input. */
+    private record Chain(KStream<String, String> stream, Function<List<SourceRecord>, List<Message>> records) {
+        Chain with(KStream<String, String> next) {
+            return new Chain(next, records);
+        }
+
+        Chain with(KStream<String, String> next, UnaryOperator<Stream<Message>> step) {
+            return new Chain(next, records.andThen(all -> step.apply(all.stream()).toList()));
+        }
+    }
+
+    private RandomHolds(Random random, OpenCalls calls, InstantSource clock) {
+        this.random = random;
+        this.calls = calls;
+        this.clock = clock;
+        this.partitions = 1 + random.nextInt(5);
+        this.disorderMs = 500 * random.nextInt(3);
+        this.isLive = random.nextBoolean();
+        this.switchesToArrival = random.nextInt(8) == 0;
+        this.hasWatermarks = !switchesToArrival && random.nextBoolean();
+    }
+
+    static Scenario scenario(Random random, OpenCalls calls, InstantSource clock) {
+        return new RandomHolds(random, calls, clock).generate();
+    }
+
+    private Scenario generate() {
+        describe("disorder " + disorderMs + (hasWatermarks ? ", watermarks" : "") + (switchesToArrival ? ", switches to arrival" : ""));
+        Chain first = chain(true);
+        int choice = random.nextInt(6);
+        Function<List<SourceRecord>, Stream<String>> loop =
+                choice < 2 ? join(first, chain(false)) : choice == 2 && isExact() ? process(first) : window(first);
+        pipeline.outputs().put(LATE, Pipeline.Kind.STREAM);
+        pipeline.outputs().keySet().forEach(topic -> pipeline.partitions().put(topic, 1));
+        finishApplication();
+        List<SourceRecord> input = new ArrayList<>(RandomInput.of(pipeline, random, isLive, disorderMs));
+        Results expected = new Results(Map.of(LATE, List.of(), RESULTS, loop.apply(input).sorted().toList()));
+        long endMs = 1_000_000;
+        for (String topic : pipeline.inputs().keySet()) {
+            for (int number = 0; number < partitions; number++) {
+                input.add(new SourceRecord(new TopicPartition(topic, number), endMs, Message.of(endMs, END, END)));
+            }
+        }
+        input.sort(pipeline.orderOfPositions());
+        return new Scenario(pipeline, input, isLive, switchesToArrival, expected);
+    }
+
+    private Chain chain(boolean mayChangeApplication) {
+        String topic = topic("in");
+        pipeline.inputs().put(topic, Pipeline.Kind.STREAM);
+        Consumed<String, String> consumed = Consumed.with(Serdes.String(), Serdes.String());
+        consumed = hasWatermarks ? consumed.withWatermarks(Watermarks.outOfOrderness(Duration.ofMillis(disorderMs))) : consumed;
+        describe("stream " + topic);
+        Chain chain = new Chain(
+                builder.stream(topic, consumed).filter((key, value) -> !value.equals(END)),
+                input -> input.stream().filter(record -> record.partition().topic().equals(topic)).map(SourceRecord::message).toList());
+        for (int count = random.nextInt(5); count > 0; count--) {
+            chain = step(chain, mayChangeApplication);
+        }
+        return chain;
+    }
+
+    private Chain step(Chain chain, boolean mayChangeApplication) {
+        KStream<String, String> in = chain.stream();
+        int salt = random.nextInt();
+        switch (random.nextInt(switchesToArrival ? 5 : 8)) {
+            case 0, 1 -> {
+                describe("  selectKey, repartition");
+                return chain.with(
+                        in.selectKey((key, value) -> Values.key(value, salt)).repartition(),
+                        all -> all.map(each -> Message.of(each.timestampMs(), Values.key(each.valueText(), salt), each.valueText())));
+            }
+            case 2 -> {
+                describe("  filter");
+                Predicate<String> passes = value -> Values.hash(value, salt, 3) == 0;
+                return chain.with(in.filter((key, value) -> passes.test(value)), all -> all.filter(each -> passes.test(each.valueText())));
+            }
+            case 3 -> {
+                describe("  mapAsync");
+                return chain.with(
+                        in.mapAsync(calls, Async.unordered().withTimeout(Duration.ofSeconds(30))),
+                        all -> all.map(each -> Message.of(each.timestampMs(), each.keyText(), OpenCalls.resultOf(each.valueText()))));
+            }
+            case 4 -> {
+                return chain.with(throughOwnTopic(in, mayChangeApplication && random.nextBoolean()));
+            }
+            default -> {
+                hasHolds = true;
+                return chain.with(hold(in, salt));
+            }
+        }
+    }
+
+    private KStream<String, String> throughOwnTopic(KStream<String, String> in, boolean isToNextApplication) {
+        String topic = topic("own");
+        describe("  through " + topic + (isToNextApplication ? " to the next application" : ""));
+        hasOwnTopics = true;
+        in.to(topic);
+        if (isToNextApplication) {
+            finishApplication();
+        }
+        return builder.stream(topic);
+    }
+
+    private KStream<String, String> hold(KStream<String, String> in, int salt) {
+        if (random.nextBoolean()) {
+            describe("  delay");
+            return in.delayUntil((key, value) -> clock.instant().plusMillis(200L * Values.hash(value, salt, 3)));
+        }
+        describe("  retry");
+        Set<String> failed = new HashSet<>();
+        return in.retry(Retry.after(Duration.ofMillis(300))).mapValues(value -> {
+            if (Values.hash(value, salt, 4) == 0 && failed.add(value)) {
+                throw new IllegalStateException("The first attempt fails");
+            }
+            return value;
+        });
+    }
+
+    /** Returns true if watermarks reach the last operator from all its inputs. They do not pass own topics. */
+    private boolean isExact() {
+        return hasWatermarks && !hasOwnTopics;
+    }
+
+    private Duration grace() {
+        return switchesToArrival ? Duration.ofHours(1) : Duration.ofMillis(isExact() ? 0 : disorderMs);
+    }
+
+    private Function<List<SourceRecord>, Stream<String>> window(Chain chain) {
+        Duration size = Duration.ofMillis(400L << random.nextInt(2));
+        boolean isSession = random.nextInt(3) == 0;
+        long advanceMs = size.toMillis() >> random.nextInt(2);
+        String emit = isExact() ? List.of("on update", "on close", "suppress").get(random.nextInt(3)) : "on update";
+        EmitStrategy strategy = emit.equals("on close") ? EmitStrategy.onWindowClose() : EmitStrategy.onWindowUpdate();
+        describe((isSession ? "sessions " : "windows ") + size + ", grace " + grace() + ", " + emit);
+        KGroupedStream<String, String> grouped = chain.stream().groupByKey();
+        KTable<Windowed<String>, Long> counts = isSession
+                ? grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(size, grace())).withLateRecords(LATE).emitStrategy(strategy).count()
+                : grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace()).advanceBy(Duration.ofMillis(advanceMs))).withLateRecords(LATE).emitStrategy(strategy).count();
+        counts = emit.equals("suppress") ? counts.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded())) : counts;
+        counts.toStream().map((key, count) -> KeyValue.pair(Values.window(key), Values.text(count))).to(RESULTS);
+        pipeline.outputs().put(RESULTS, emit.equals("on update") ? Pipeline.Kind.TABLE : Pipeline.Kind.FINAL);
+        return chain.records().andThen(all -> isSession ? PlainLoops.sessions(all, size.toMillis()) : PlainLoops.windows(all, size.toMillis(), advanceMs));
+    }
+
+    /** Without watermarks, an outer join does not wait for the grace period, as in Kafka Streams. */
+    private Function<List<SourceRecord>, Stream<String>> join(Chain left, Chain right) {
+        long differenceMs = 200L << random.nextInt(3);
+        JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(differenceMs), grace());
+        StreamJoined<String, String, String> joined = StreamJoined.with(Serdes.String(), Serdes.String(), Serdes.String()).withLateRecords(LATE);
+        boolean isOuter = isExact() && random.nextBoolean();
+        describe((isOuter ? "outerJoin " : "join ") + differenceMs + ", grace " + grace());
+        (isOuter ? left.stream().outerJoin(right.stream(), Values::combine, windows, joined) : left.stream().join(right.stream(), Values::combine, windows, joined)).to(RESULTS);
+        pipeline.outputs().put(RESULTS, Pipeline.Kind.STREAM);
+        return input -> PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, isOuter);
+    }
+
+    /** In live input, a partition without records keeps the watermark back, and so do held records. */
+    private Function<List<SourceRecord>, Stream<String>> process(Chain chain) {
+        describe("process");
+        long maxLagMs = isLive || hasHolds ? Long.MAX_VALUE : disorderMs + RandomInput.TICK_MS;
+        builder.addStateStore(Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore(TimerCheck.STORE), Serdes.String(), Serdes.Long()));
+        chain.stream().process(() -> new TimerCheck(maxLagMs), TimerCheck.STORE).to(RESULTS);
+        pipeline.outputs().put(RESULTS, Pipeline.Kind.STREAM);
+        return chain.records().andThen(Results::records);
+    }
+
+    private String topic(String prefix) {
+        String topic = prefix + pipeline.partitions().size();
+        pipeline.partitions().put(topic, partitions);
+        return topic;
+    }
+
+    private void finishApplication() {
+        pipeline.applications().put("app" + (pipeline.applications().size() + 1), builder.build().snapshot());
+        builder = new StreamsBuilder();
+    }
+
+    private void describe(String line) {
+        pipeline.description().add(line);
+    }
+}
