@@ -11,10 +11,11 @@ import io.splashdam.console.watch.Lagging;
 import io.splashdam.console.watch.Subject;
 import io.splashdam.console.watch.Words;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds applications that have failed, are stuck, or cannot keep up. Pure. */
+/** Finds applications that have failed, are stuck, wait for an input, or cannot keep up. Pure. */
 public record ApplicationCheck(History history) implements Check {
     private static final long MIN_LAG_MS = 2_000;
 
@@ -29,20 +30,28 @@ public record ApplicationCheck(History history) implements Check {
     /** The lag that instances report does not depend on commits, so it counts earlier than that of a group. */
     private static final long MAX_GROWING_LAG_MS = 20_000;
 
+    /** A task waits briefly for each commit of its writers. */
+    private static final long MAX_WAITING_MS = 10_000;
+
     @Override
     public List<Finding> findings(Snapshot snapshot) {
         List<Finding> found = new ArrayList<>();
         for (ApplicationState application : snapshot.applications().values()) {
-            failure(application)
+            Optional<Finding> cause = failure(application)
                     .or(() ->
-                            application.bottleneck().flatMap(step -> bottleneck(snapshot.timeMs(), application, step)))
-                    .or(() -> overload(application))
-                    .or(() -> Lagging.check(
-                            Subject.ofApplication(application.id()),
-                            application.lag(),
-                            application.lagMs(),
-                            application.growth()))
-                    .ifPresent(found::add);
+                            application.bottleneck().flatMap(step -> bottleneck(snapshot.timeMs(), application, step)));
+            Optional<Finding> waiting = waiting(snapshot.timeMs(), application);
+            cause.ifPresent(found::add);
+            waiting.ifPresent(found::add);
+            if (cause.isEmpty() && waiting.isEmpty()) {
+                overload(application)
+                        .or(() -> Lagging.check(
+                                Subject.ofApplication(application.id()),
+                                application.lag(),
+                                application.lagMs(),
+                                application.growth()))
+                        .ifPresent(found::add);
+            }
         }
         return found;
     }
@@ -59,6 +68,26 @@ public record ApplicationCheck(History history) implements Check {
                                 + (report.failure().isEmpty()
                                         ? "see its log on " + report.host() + "."
                                         : report.failure())));
+    }
+
+    /** Names a task of the first sub-topology that waits, because later ones often wait for that task. */
+    private static Optional<Finding> waiting(long nowMs, ApplicationState application) {
+        List<InstanceReport.Task> tasks = application
+                .reports()
+                .flatMap(report -> report.tasks().stream())
+                .filter(task -> task.waiting().durationMs() > MAX_WAITING_MS)
+                .sorted(Comparator.comparingInt(InstanceReport.Task::subTopology)
+                        .thenComparing(InstanceReport.Task::id))
+                .toList();
+        return tasks.stream().findFirst().map(task -> {
+            InstanceReport.Waiting waiting = task.waiting();
+            String text = "Task " + task.id() + " has waited " + Words.duration((double) waiting.durationMs()) + " for "
+                    + waiting.describeInputs() + ". "
+                    + (tasks.size() > 1 ? "In total, " + Words.count(tasks.size(), "task") + " are waiting. " : "")
+                    + waiting.advice();
+            return Finding.slow(Subject.ofApplication(application.id()), "task.waiting", text)
+                    .since(nowMs - waiting.durationMs());
+        });
     }
 
     /** Covers an application whose time is spread over several operators, or is spent outside of them. */

@@ -71,7 +71,16 @@ public final class StreamsApi {
             String failure,
             Map<String, String> settings) {}
 
-    record TaskRow(String id, String host, long streamTimeMs, long lag, long lagMs, long stateBytes) {}
+    /** @param waitingFor the inputs for which the task has waited for {@code waitingMs}, or empty */
+    record TaskRow(
+            String id,
+            String host,
+            long streamTimeMs,
+            long lag,
+            long lagMs,
+            long stateBytes,
+            long waitingMs,
+            String waitingFor) {}
 
     record Tasks(Row application, List<InstanceRow> instances, Listing<TaskRow> tasks) {}
 
@@ -189,7 +198,9 @@ public final class StreamsApi {
                                 "streamTimeMs",
                                 each -> (double) each.streamTimeMs(),
                                 "stateBytes",
-                                each -> (double) each.stateBytes())));
+                                each -> (double) each.stateBytes(),
+                                "waitingMs",
+                                each -> (double) each.waitingMs())));
     }
 
     private static TaskRow task(InstanceReport report, InstanceReport.Task task, List<InstanceReport.Input> inputs) {
@@ -201,7 +212,9 @@ public final class StreamsApi {
                 inputs.stream().mapToLong(InstanceReport.Input::lagMs).max().orElse(0),
                 task.stores().stream()
                         .mapToLong(store -> Math.max(0, store.bytes()))
-                        .sum());
+                        .sum(),
+                task.waiting().durationMs(),
+                task.waiting().describeInputs());
     }
 
     private StoreList storeList(Call call) {

@@ -1,5 +1,7 @@
 package io.splashdam.streams.http;
 
+import io.splashdam.broker.console.InstanceReport.AwaitedInput;
+import io.splashdam.broker.console.InstanceReport.Waiting;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricPage.Family;
 import io.splashdam.state.RawStore;
@@ -114,8 +116,28 @@ final class ApplicationMetrics {
                                     + " stream time of the operators with windows, or else that of the task.")
                     .addDetail(timeMs / MS_PER_SECOND, labels("task", task.id()));
         }
+        waiting(task.id(), task.waiting());
+        page.counter(
+                        "splashdam_task_stragglers_total",
+                        "Records that an ordered task has processed after a record with a later logical time.")
+                .addDetail(task.stragglers(), labels("task", task.id()));
         // A store that the application implements could block, and need not be thread-safe.
         task.stores().stream().filter(store -> store.external() == null).forEach(store -> store(task, store));
+    }
+
+    private void waiting(String task, Waiting waiting) {
+        Family seconds = page.gauge(
+                "splashdam_task_waiting_seconds",
+                "For how long the task has processed nothing because it waits for this input, or 0 without an input.");
+        if (waiting.inputs().isEmpty()) {
+            seconds.addDetail(0, labels("task", task, "topic", "", "partition", "", "writer", ""));
+        }
+        for (AwaitedInput input : waiting.inputs()) {
+            String partition = String.valueOf(input.partition());
+            seconds.addDetail(
+                    waiting.durationMs() / MS_PER_SECOND,
+                    labels("task", task, "topic", input.topic(), "partition", partition, "writer", input.writer()));
+        }
     }
 
     private void store(TaskMeter task, RawStore store) {

@@ -57,10 +57,12 @@ const TASK_COLUMNS = [
   { title: 'Lag', sort: 'lag', isNumber: true, cell: row => number(row.lag) },
   { title: 'Lag in time', isNumber: true, cell: row => duration(row.lagMs) },
   { title: 'Watermark or stream time', sort: 'streamTimeMs', isNumber: true, cell: row => timestamp(row.streamTimeMs) },
-  { title: 'State size', sort: 'stateBytes', isNumber: true, cell: row => bytes(row.stateBytes || null) }]
+  { title: 'State size', sort: 'stateBytes', isNumber: true, cell: row => bytes(row.stateBytes || null) },
+  { title: 'Waiting', sort: 'waitingMs', class: 'wrap toned', cell: row => row.waitingFor && `${duration(row.waitingMs)} for ${row.waitingFor}` }]
 
 const Tasks = ({ instances, tasks }) => html`
-  <${Listing} label="tasks" of=${tasks} columns=${TASK_COLUMNS} id=${row => row.id + row.host} empty="No task is running."/>
+  <${Listing} label="tasks" of=${tasks} columns=${TASK_COLUMNS} id=${row => row.id + row.host} tone=${row => row.waitingFor && 'slow'}
+    empty="No task is running."/>
   <h2>Instances</h2>
   <${Table} label="instances" rows=${instances} columns=${INSTANCE_COLUMNS} id=${row => row.id} tone=${row => row.failure && 'bad'}/>
   <h2>Settings</h2>

@@ -2,6 +2,7 @@ package io.splashdam.broker.console;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Describes one instance of a streams application at one moment. Counters begin at 0 with the instance. What the
@@ -92,7 +93,42 @@ public record InstanceReport(
      *
      * @param streamTimeMs the time that closes its windows: the watermark, or else the stream time
      */
-    public record Task(String id, int subTopology, long streamTimeMs, List<Store> stores) {}
+    public record Task(String id, int subTopology, long streamTimeMs, List<Store> stores, Waiting waiting) {}
+
+    /**
+     * Describes why a task processes nothing, although it has records: other inputs may still get earlier ones.
+     *
+     * @param inputs the first few of the awaited inputs
+     * @param otherInputs the number of the awaited inputs that are not listed
+     */
+    public record Waiting(long durationMs, List<AwaitedInput> inputs, int otherInputs) {
+        /** Stands for a task that does not wait, or has waited for less than a second. */
+        public static final Waiting NONE = new Waiting(0, List.of(), 0);
+
+        /** Returns a text such as "sums-0 from task 0_2 of application shop, prices-0 and 3 more". */
+        public String describeInputs() {
+            return inputs.stream().map(AwaitedInput::describe).collect(Collectors.joining(", "))
+                    + (otherInputs > 0 ? " and " + otherInputs + " more" : "");
+        }
+
+        /** Returns a sentence that says what to check. */
+        public String advice() {
+            return inputs.stream().allMatch(input -> input.writer().isEmpty())
+                    ? "Check the leader of the partition, open transactions in it, and max.task.idle.ms."
+                    : "Check whether the writing task, or a task before it, is stopped, paused, restoring or slow.";
+        }
+    }
+
+    /**
+     * Identifies the records of one writer in a partition.
+     *
+     * @param writer such as "task 0_2 of application shop", or empty for the producers outside of the pipeline
+     */
+    public record AwaitedInput(String topic, int partition, String writer) {
+        String describe() {
+            return topic + "-" + partition + (writer.isEmpty() ? "" : " from " + writer);
+        }
+    }
 
     /** Holds estimates of the size of a store in one task. */
     public record Store(String name, long entries, long bytes) {}

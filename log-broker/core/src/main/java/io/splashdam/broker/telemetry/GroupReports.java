@@ -61,7 +61,8 @@ final class GroupReports {
                 task.subtopologyId() + "_" + task.partition(),
                 number(task.subtopologyId()),
                 InstanceReport.UNKNOWN,
-                List.of());
+                List.of(),
+                InstanceReport.Waiting.NONE);
     }
 
     private static int number(String subtopologyId) {

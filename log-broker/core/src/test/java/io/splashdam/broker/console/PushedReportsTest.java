@@ -2,12 +2,14 @@ package io.splashdam.broker.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.console.InstanceReport.AwaitedInput;
 import io.splashdam.broker.console.InstanceReport.Input;
 import io.splashdam.broker.console.InstanceReport.Kind;
 import io.splashdam.broker.console.InstanceReport.Node;
 import io.splashdam.broker.console.InstanceReport.Operator;
 import io.splashdam.broker.console.InstanceReport.Store;
 import io.splashdam.broker.console.InstanceReport.Task;
+import io.splashdam.broker.console.InstanceReport.Waiting;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,12 @@ class PushedReportsTest {
                             "App.java:1")),
                     Map.of("out", new Operator(4, 5, -1, Map.of("late", 6L), Map.of("frame", 7), "stuck")),
                     List.of(new Input("topic", 8, 9, 10)),
-                    List.of(new Task("0_0", 0, 11, List.of(new Store("store", 12, 13)))))),
+                    List.of(new Task(
+                            "0_0",
+                            0,
+                            11,
+                            List.of(new Store("store", 12, 13)),
+                            new Waiting(14, List.of(new AwaitedInput("topic", 15, "writer")), 16))))),
             List.of(new ConnectorReport(
                     "pipeline",
                     "name",
@@ -61,6 +68,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports1 1506129521");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports2 -1360646349");
     }
 }

@@ -136,7 +136,8 @@ public final class InstanceReporter {
                 task.id(),
                 TaskId.parse(task.id()).subtopology(),
                 Math.max(InstanceReport.UNKNOWN, task.streamTimeMs()),
-                task.stores().stream().map(InstanceReporter::store).toList());
+                task.stores().stream().map(InstanceReporter::store).toList(),
+                task.waiting());
     }
 
     /** A store that the application implements could block, and need not be thread-safe. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.metrics;
 
+import io.splashdam.broker.console.InstanceReport.Waiting;
 import io.splashdam.state.RawStore;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,8 @@ public final class TaskMeter {
     private final List<OperatorMeter> operators;
     private volatile List<RawStore> stores = List.of();
     private volatile Thread thread = Thread.currentThread();
+    private volatile Waiting waiting = Waiting.NONE;
+    private long stragglers;
 
     /** An index instead of a reference, because the garbage collector has to track each write of a reference. */
     private int running = IDLE;
@@ -55,6 +58,15 @@ public final class TaskMeter {
 
     public void setStores(List<RawStore> opened) {
         stores = opened;
+    }
+
+    public void setWaiting(Waiting current) {
+        waiting = current;
+    }
+
+    /** Counts a record that is processed after one with a later logical time. */
+    public void onStraggler() {
+        stragglers++;
     }
 
     /** Called by a thread that takes over the task. */
@@ -128,6 +140,14 @@ public final class TaskMeter {
     /** Returns the time that closes the windows of the task. It is negative before the first record. */
     public long streamTimeMs() {
         return streamTimeMs.getAsLong();
+    }
+
+    public Waiting waiting() {
+        return waiting;
+    }
+
+    public long stragglers() {
+        return stragglers;
     }
 
     List<OperatorMeter> operators() {

@@ -35,6 +35,9 @@ final class ConnectedTasks {
     private Predicate<Lane> isIncluded = lane -> true;
     private boolean isWaiting;
 
+    /** The greatest logical time of the processed records. */
+    private long latestMs = Long.MIN_VALUE;
+
     /** Null if the time of the tasks advances only with the timestamps of their records. */
     private @Nullable GroupClock clock;
 
@@ -97,10 +100,16 @@ final class ConnectedTasks {
 
     /** Processes the next record of a lane that {@link #next} has returned. */
     void process(Lane lane) {
+        long timeMs = lane.position().timeMs();
+        if (timeMs >= latestMs) {
+            latestMs = timeMs;
+        } else if (lane.queue().isOrdered()) {
+            lane.queue().task().meter().onStraggler();
+        }
         lane.queue().task().begin(lane.position());
         if (clock != null) {
             lane.queue().advanceWatermark(lane.nextTimestampMs());
-            clock.beforeRecord(lane.position().timeMs());
+            clock.beforeRecord(timeMs);
         }
         lane.processNext();
     }

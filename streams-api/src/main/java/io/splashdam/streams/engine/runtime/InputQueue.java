@@ -117,6 +117,10 @@ final class InputQueue {
         return lanes.all();
     }
 
+    boolean isOrdered() {
+        return order.isOrdered();
+    }
+
     boolean isSplit() {
         return isSplit;
     }

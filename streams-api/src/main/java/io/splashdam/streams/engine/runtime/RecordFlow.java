@@ -50,6 +50,7 @@ final class RecordFlow {
     private final BooleanSupplier areOutputsFull;
     private final Reading reading;
     private final Rounds rounds;
+    private final InputWaits waits;
     private final long maxWaitingBytes;
     private final Map<TopicPartition, InputQueue> queues = new LinkedHashMap<>();
     private final Map<TopicPartition, Long> nextOffsets = new LinkedHashMap<>();
@@ -82,10 +83,12 @@ final class RecordFlow {
             RunnerMetrics metrics,
             Reading reading,
             Rounds rounds,
+            InputWaits waits,
             long maxWaitingBytes,
             BooleanSupplier areOutputsFull) {
         this.reading = reading;
         this.rounds = rounds;
+        this.waits = waits;
         this.maxWaitingBytes = maxWaitingBytes;
         this.turn = turn;
         this.exchanges = exchanges;
@@ -111,6 +114,7 @@ final class RecordFlow {
     /** Sets the tasks whose records are ordered together. */
     void arrange(
             Collection<Map<Task, SubTopology>> connected, BiConsumer<ConnectedTasks, Map<Task, SubTopology>> setClock) {
+        groups.forEach(waits::end);
         tasks = connected.stream().flatMap(group -> group.keySet().stream()).toList();
         Map<Task, List<InputQueue>> byTask = queues.values().stream().collect(Collectors.groupingBy(InputQueue::task));
         groups = connected.stream()
@@ -196,6 +200,7 @@ final class RecordFlow {
         Set<TopicPartition> full = new HashSet<>();
         for (ConnectedTasks group : groups) {
             List<Lane> lanes = group.awaited();
+            waits.update(group, lanes, reading.nowMs());
             if (!lanes.isEmpty()) {
                 awaited.put(group.tasks().iterator().next(), lanes);
             }
@@ -311,6 +316,9 @@ final class RecordFlow {
 
             isTurnOver |= turn.isOver() || areOutputsFull.getAsBoolean();
             isFull = areStoresFull(group.tasks());
+        }
+        if (records > 0) {
+            waits.end(group);
         }
         GroupClock clock = group.clock();
         if (clock != null && records > 0) {

@@ -83,6 +83,7 @@ final class TaskWiring {
                 metrics,
                 reading,
                 new Rounds(taskPlan, logClient, reading),
+                new InputWaits(config.applicationId(), taskPlan.order().graph()),
                 config.maxWaitingBytes(),
                 () -> outputs.bufferedBytes() > config.maxCommitBytes());
         this.queues = flow.queues();

@@ -147,6 +147,10 @@ public final class Task implements AutoCloseable {
         return new CommitMetadata(partitionTimeMs, timesMs);
     }
 
+    public TaskMeter meter() {
+        return meter;
+    }
+
     /** See {@link TaskProgress#operatorTimes}. */
     public OperatorTimes operatorTimes() {
         return taskProgress.operatorTimes();

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /** Connects the sub-topologies of all applications of a pipeline by their topics, which have their names in the log. Immutable. */
 public final class PipelineGraph {
+    private static final int PARTITION_BITS = 20;
+
     private final List<Part> parts = new ArrayList<>();
     private final Map<String, List<Part>> writers = new HashMap<>();
     private final Map<String, List<Part>> readers = new HashMap<>();
@@ -45,7 +47,7 @@ public final class PipelineGraph {
         /** Returns the number by which readers tell the records of a task from those of others. It is never 0. */
         public long writer(int partition) {
             return (1L << 24 | (application.id().hashCode() & 0xff_ffff)) << 32
-                    | (long) subTopology.id() << 20
+                    | (long) subTopology.id() << PARTITION_BITS
                     | partition;
         }
 
@@ -96,6 +98,17 @@ public final class PipelineGraph {
             next.apply(open.remove()).filter(found::add).forEach(open::add);
         }
         return found;
+    }
+
+    /** Returns the task that has a {@link Part#writer} number, such as "task 0_2 of application shop", or else "". */
+    public String describeWriter(long writer) {
+        int partition = (int) (writer & ((1 << PARTITION_BITS) - 1));
+        return parts.stream()
+                .filter(part -> part.writer(partition) == writer)
+                .map(part ->
+                        "task " + part.subTopology.id() + "_" + partition + " of application " + part.application.id())
+                .findFirst()
+                .orElse("");
     }
 
     List<Part> parts() {

@@ -2,8 +2,13 @@ package io.splashdam.streams.engine.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.console.InstanceReport.Waiting;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.testing.MemoryLog;
@@ -22,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
 
 /** Runs a task with three inputs, whose records and ends the test controls. */
 class InputOrderTest implements RecordSource {
@@ -36,6 +42,7 @@ class InputOrderTest implements RecordSource {
     private final List<Long> timestamps = new ArrayList<>();
     private final MemoryLog log = new MemoryLog(1);
     private boolean isChecking;
+    private AppMeter meter;
 
     private Engine start(long maxIdleMs) {
         StreamsBuilder builder = new StreamsBuilder();
@@ -44,6 +51,7 @@ class InputOrderTest implements RecordSource {
         ProcessorTopology topology = builder.build();
         var serdes = new DefaultSerdes(Serdes.String(), Serdes.String(), Map.of("max.task.idle.ms", maxIdleMs));
         var config = new EngineConfig("test", serdes, OffsetReset.EARLIEST, 0, Long.MAX_VALUE);
+        meter = config.metrics().meter();
         TaskPlan plan = TaskPlan.of(topology, log::partitionCount);
         Engine engine = new Engine(topology, plan, config, log, (task, specs) -> {
             throw new AssertionError("The topology has no stores");
@@ -116,6 +124,48 @@ class InputOrderTest implements RecordSource {
 
         assertThat(timestamps).isEmpty();
         assertThat(engine.prepareRead()).containsExactly(new TopicPartition("a", 0));
+    }
+
+    @Test
+    void aWaitIsPublishedAfterASecondAndRestartsWithProgress() {
+        ended.add("c");
+        Engine engine = start(0);
+        add(engine, "a", 1, 7);
+
+        assertThat(waitingAt(engine, 1_000)).isEqualTo(Waiting.NONE);
+        assertThat(waitingAt(engine, 1_999)).isEqualTo(Waiting.NONE);
+        assertThat(waitingAt(engine, 2_000).describeInputs()).isEqualTo("b-0");
+        assertThat(waitingAt(engine, 5_000).durationMs()).isEqualTo(4_000);
+        add(engine, "b", 1, 5);
+        assertThat(waitingAt(engine, 6_000)).isEqualTo(Waiting.NONE);
+        assertThat(waitingAt(engine, 8_000).durationMs()).isEqualTo(2_000);
+    }
+
+    @Test
+    void aWaitIsLoggedAfter30SecondsAndThenEveryMinute() {
+        var logger = (Logger) LoggerFactory.getLogger(InputWaits.class);
+        var logged = new ListAppender<ILoggingEvent>();
+        logged.start();
+        logger.addAppender(logged);
+        Engine engine = start(0);
+        add(engine, "a", 1, 7);
+
+        for (long nowMs = 0; nowMs <= 100_000; nowMs += 500) {
+            waitingAt(engine, nowMs);
+        }
+
+        logger.detachAppender(logged);
+        assertThat(logged.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("task 0_0 has waited 30 s for ", "b-0", "c-0"),
+                        second -> assertThat(second).contains("has waited 90 s"));
+    }
+
+    private Waiting waitingAt(Engine engine, long nowMs) {
+        process(engine, nowMs);
+        engine.prepareRead();
+        return meter.tasks().get(0).waiting();
     }
 
     @Test
