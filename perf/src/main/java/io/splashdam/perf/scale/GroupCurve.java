@@ -133,7 +133,7 @@ final class GroupCurve {
         settings.put("bootstrap.servers", cluster.bootstrap());
         settings.put("state.dir", workspace.newDirectory("state").toString());
         settings.putIfAbsent("replication.factor", NODES);
-settings.putIfAbsent(METADATA_SETTING, METADATA_BYTES);
+        settings.putIfAbsent(METADATA_SETTING, METADATA_BYTES);
         var app = new KafkaStreams(topology(id), new StreamsConfig(settings));
         app.pause();
         app.start();

@@ -205,8 +205,7 @@ final class SharedAdminClient {
         callForTopics(
                         partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()),
                         "reading the offsets of " + partitions,
-                        client -> client.listOffsets(wanted, options)
-                                .all())
+                        client -> client.listOffsets(wanted, options).all())
                 .forEach((partition, found) -> offsets.put(KafkaOffsets.fromKafka(partition), found.offset()));
         return offsets;
     }

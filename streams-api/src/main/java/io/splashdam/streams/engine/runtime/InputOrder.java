@@ -20,7 +20,9 @@ record InputOrder(
         Kind kind,
         boolean isOrdered,
         List<Long> writers,
-        boolean extractsTimestamps, int application, long watermarkBoundMs) {
+        boolean extractsTimestamps,
+        int application,
+        long watermarkBoundMs) {
     enum Kind {
         STREAM,
         TABLE,

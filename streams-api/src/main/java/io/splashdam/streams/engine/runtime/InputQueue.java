@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.time.WriterClocks;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.Origin;
@@ -12,6 +11,7 @@ import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PartitionWatermark;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Promise;
+import io.splashdam.streams.engine.time.WriterClocks;
 import io.splashdam.streams.engine.time.WriterTime;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.Collection;
@@ -80,7 +80,7 @@ final class InputQueue {
         this.watermark = watermarks == null ? null : new PartitionWatermark(watermarks, reading.nowMs());
         this.lanes = new Lanes(this::newLane, order.kind() == InputOrder.Kind.PACKED);
         this.writerClocks = new WriterClocks(order.watermarkBoundMs());
- this.isSplit = !order.writers().isEmpty();
+        this.isSplit = !order.writers().isEmpty();
         order.writers().forEach(writer -> lanes.of(writer).awaitPromises(writerClocks));
         if (!isSplit) {
             Lane only = lanes.of(PositionHeader.NO_WRITER);
@@ -92,7 +92,9 @@ final class InputQueue {
 
     private Lane newLane(long writer) {
         PositionRule rule = order.rule(writer, reading::isFuture);
-        TaskInput input = lanes.all().isEmpty() || rule instanceof PositionRule.OfWriter ? task.source(order.topic()) : task.addSource(order.topic());
+        TaskInput input = lanes.all().isEmpty() || rule instanceof PositionRule.OfWriter
+                ? task.source(order.topic())
+                : task.addSource(order.topic());
         PackedInput packed = order.kind() == InputOrder.Kind.PACKED ? new PackedInput(input) : null;
         Lane lane = new Lane(this, writer, input, rule, packed);
         lane.startAt(new MergeState.Progress(
@@ -297,7 +299,8 @@ final class InputQueue {
         List<Lane> awaited =
                 awaitedByTask.stream().filter(lane -> lane.queue().equals(this)).toList();
         // Without any record, nothing waits, but skipped records would never be read.
-        List<Lane> wanted = awaited.isEmpty() && lanes.all().stream().allMatch(Lane::isEmpty) ? List.copyOf(lanes.all()) : awaited;
+        List<Lane> wanted =
+                awaited.isEmpty() && lanes.all().stream().allMatch(Lane::isEmpty) ? List.copyOf(lanes.all()) : awaited;
         long offset = lanes.readFor(wanted);
         if (offset >= 0) {
             reading.seek(partition(), offset);

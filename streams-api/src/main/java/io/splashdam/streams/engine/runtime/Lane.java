@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.time.WriterClocks;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.TaskInput;
@@ -10,6 +9,7 @@ import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Stamp;
 import io.splashdam.streams.engine.time.WriterClock;
+import io.splashdam.streams.engine.time.WriterClocks;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -112,7 +112,7 @@ final class Lane implements Merge.Input {
         this.writer = writer;
         this.input = input;
         this.rule = rule;
- this.sharesInput = rule instanceof PositionRule.OfWriter;
+        this.sharesInput = rule instanceof PositionRule.OfWriter;
         this.packed = packed;
     }
 
@@ -126,7 +126,7 @@ final class Lane implements Merge.Input {
 
     /** Makes other lanes wait for the promises of the writer. */
     void awaitPromises(WriterClocks clocks) {
- clock = clocks.add(stamp);
+        clock = clocks.add(stamp);
     }
 
     /** Requires {@link #needsPromises}. */
@@ -292,9 +292,9 @@ final class Lane implements Merge.Input {
     void processNext() {
         Part part = parts.element();
         if (sharesInput) {
- part.read(index);
- }
- int processed = index++;
+            part.read(index);
+        }
+        int processed = index++;
         isRead = false;
         logicalTimeMs = position.timeMs();
         nextRow = part.row(index);
@@ -303,7 +303,7 @@ final class Lane implements Merge.Input {
             remove(part);
         }
         part.process(processed);
- updateClockIfEmpty();
+        updateClockIfEmpty();
     }
 
     /** Returns the timestamp that the next record has in the log, or {@code otherwiseMs} if that is unknown. */

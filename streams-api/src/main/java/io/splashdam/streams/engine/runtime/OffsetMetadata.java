@@ -23,8 +23,6 @@ import org.slf4j.LoggerFactory;
 final class OffsetMetadata {
     private static final Logger log = LoggerFactory.getLogger(OffsetMetadata.class);
 
-
-
     private final String applicationId;
     private final int maxCharacters;
     private final LogClient logClient;
@@ -38,8 +36,8 @@ final class OffsetMetadata {
     private boolean isLimitLogged;
 
     OffsetMetadata(EngineConfig config, LogClient logClient, TaskWiring wiring) {
- this.applicationId = config.applicationId();
- this.maxCharacters = config.maxMetadataBytes();
+        this.applicationId = config.applicationId();
+        this.maxCharacters = config.maxMetadataBytes();
         this.logClient = logClient;
         this.queues = wiring.queues();
         this.downstreamTimes = wiring.downstreamTimes();

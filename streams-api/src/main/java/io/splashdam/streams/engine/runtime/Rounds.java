@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.runtime;
 
-import java.util.stream.IntStream;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.time.Frontier;
@@ -20,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -191,7 +191,8 @@ final class Rounds {
         Set<TopicPartition> partitions = new HashSet<>(own);
         partitions.removeIf(partition -> partitionCount(partition.topic()) < 0);
         for (String topic : upstreamTopics) {
-            IntStream.range(0, partitionCount(topic)).forEach(number -> partitions.add(new TopicPartition(topic, number)));
+            IntStream.range(0, partitionCount(topic))
+                    .forEach(number -> partitions.add(new TopicPartition(topic, number)));
         }
         return partitions;
     }

@@ -69,15 +69,17 @@ public record TaskPlan(
      * @throws StartFailure if they are too many
      */
     List<Long> awaitedWriters(String topic, int maxMetadataBytes) {
- List<Long> writers = order.awaitedWriters(topic).stream()
+        List<Long> writers = order.awaitedWriters(topic).stream()
                 .flatMap(part ->
                         IntStream.range(0, upstreamTasks.getOrDefault(part, 0)).mapToObj(part::writer))
                 .toList();
         int neededBytes = writers.size() * METADATA_BYTES_PER_WRITER;
- if (neededBytes > maxMetadataBytes) {
+        if (neededBytes > maxMetadataBytes) {
             throw new StartFailure("Topic " + topic + " is written by " + writers.size()
-                    + " tasks, whose progress does not fit into offset.metadata.max.bytes=" + maxMetadataBytes + "; set it to "
-                    + neededBytes + " (at most 32767) on the brokers and in the application, or set processing.order=arrival");
+                    + " tasks, whose progress does not fit into offset.metadata.max.bytes=" + maxMetadataBytes
+                    + "; set it to "
+                    + neededBytes
+                    + " (at most 32767) on the brokers and in the application, or set processing.order=arrival");
         }
         return writers;
     }

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.settings;
 
-import org.apache.kafka.common.config.ConfigDef;
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
 import io.splashdam.state.rocksdb.RocksMemory;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.topology.Profile;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigDef.ValidString;
 
@@ -30,10 +30,16 @@ final class OwnSettings extends SettingTable {
         define("exchange.buffer.bytes", Type.LONG, EngineConfig.DEFAULT_WAITING_BYTES, atLeast(1))
                 .means("The memory of a thread for records that [wait for a slower writer](time.md#what-it-costs)."
                         + " Further ones are read from the log again.");
-        define("offset.metadata.max.bytes", Type.INT, EngineConfig.DEFAULT_METADATA_BYTES, ConfigDef.Range.between(EngineConfig.DEFAULT_METADATA_BYTES, Short.MAX_VALUE))
-                .means("The value that this setting has on the brokers. The reader of an ordered topic needs 16 bytes for each"
-                        + " task that writes it.");
-        define("processing.order",
+        define(
+                        "offset.metadata.max.bytes",
+                        Type.INT,
+                        EngineConfig.DEFAULT_METADATA_BYTES,
+                        ConfigDef.Range.between(EngineConfig.DEFAULT_METADATA_BYTES, Short.MAX_VALUE))
+                .means(
+                        "The value that this setting has on the brokers. The reader of an ordered topic needs 16 bytes for each"
+                                + " task that writes it.");
+        define(
+                        "processing.order",
                         Type.STRING,
                         Profile.isKafkaStreams() ? "arrival" : "time",
                         ValidString.in("time", "arrival"))

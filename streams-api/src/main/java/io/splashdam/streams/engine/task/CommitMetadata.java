@@ -6,10 +6,8 @@ import io.splashdam.streams.engine.time.MergeState;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -74,7 +72,7 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, 
     }
 
     public CommitMetadata withOrder(ByteBuffer encoded) {
- return new CommitMetadata(partitionTimeMs, emittedMs, encoded);
+        return new CommitMetadata(partitionTimeMs, emittedMs, encoded);
     }
 
     /** Returns a copy without the order, and without the entries that begin with {@link #OF_INPUT}. */

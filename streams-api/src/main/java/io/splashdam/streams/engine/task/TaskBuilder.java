@@ -278,7 +278,14 @@ public final class TaskBuilder {
                         environment.order().sequencer().gate(stages.of(source.name()), stages.of(own.name()))));
             }
         }
-        return new TaskInput(source, contextOf(source), format, policy, meter, processors, node -> gate(stages.of(source.name()), stages.of(node)));
+        return new TaskInput(
+                source,
+                contextOf(source),
+                format,
+                policy,
+                meter,
+                processors,
+                node -> gate(stages.of(source.name()), stages.of(node)));
     }
 
     private RecordFormat format(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {

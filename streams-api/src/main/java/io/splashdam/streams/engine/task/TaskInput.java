@@ -90,7 +90,7 @@ public final class TaskInput {
             TaskMeter taskMeter,
             List<Processor> processors,
             Function<String, Sequencer.@Nullable Gate> gateTo) {
- this.clock = source.clock();
+        this.clock = source.clock();
         this.processors = processors;
         this.gateTo = gateTo;
         this.taskMeter = taskMeter;

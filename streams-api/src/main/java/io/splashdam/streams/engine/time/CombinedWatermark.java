@@ -37,7 +37,7 @@ public final class CombinedWatermark implements WatermarkInput {
             }
         }
         watermarkMs = Math.min(leastMs, greatestMs);
-        
+
         return this;
     }
 

@@ -1,11 +1,9 @@
 package io.splashdam.streams.engine.time;
 
 import static io.splashdam.streams.engine.time.Varlongs.read;
+
 import io.splashdam.state.ByteSink;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

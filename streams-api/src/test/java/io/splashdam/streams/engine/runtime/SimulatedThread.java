@@ -54,7 +54,8 @@ public final class SimulatedThread {
         }
 
         public TaskPlan plan(LogClient log) {
-            return TaskPlan.of(topology(), log::partitionCount, exchange).withOrder(order(id, exchange, pipeline), log::partitionCount);
+            return TaskPlan.of(topology(), log::partitionCount, exchange)
+                    .withOrder(order(id, exchange, pipeline), log::partitionCount);
         }
 
         @Override
@@ -184,7 +185,9 @@ public final class SimulatedThread {
     }
 
     public static OrderPlan order(String id, Exchange exchange, Map<String, ProcessorTopology> pipeline) {
-        List<OrderPlan.Application> all = pipeline.entrySet().stream().map(each -> new OrderPlan.Application(each.getKey(), each.getValue())).toList();
+        List<OrderPlan.Application> all = pipeline.entrySet().stream()
+                .map(each -> new OrderPlan.Application(each.getKey(), each.getValue()))
+                .toList();
         return new OrderPlan(id, exchange == Exchange.LOCAL, all);
     }
 

@@ -38,14 +38,22 @@ final class Cycles {
         ProcessorTopology topology = pipeline.applications().get(id);
         boolean isLocal = exchange == Exchange.LOCAL;
         OrderPlan order = SimulatedThread.order(id, exchange, pipeline.applications());
-        return topology.subTopologies().stream().anyMatch(part -> hasProcessorBesideForeignKeys(part) || !order.stages(part.id()).isComplete())
-                || hasCycle(TaskPlan.of(topology, pipeline::partitionCount, exchange).groups(),
+        return topology.subTopologies().stream()
+                        .anyMatch(part -> hasProcessorBesideForeignKeys(part)
+                                || !order.stages(part.id()).isComplete())
+                || hasCycle(
+                        TaskPlan.of(topology, pipeline::partitionCount, exchange)
+                                .groups(),
                         topic -> isLocal ? topology.isRepartition(topic) : topic.contains("SUBSCRIPTION-RESPONSE"));
     }
 
     private static boolean hasProcessorBesideForeignKeys(SubTopology part) {
-        return part.sources().stream().flatMap(source -> source.topics().stream()).anyMatch(topic -> topic.contains("SUBSCRIPTION"))
-                && part.nodes().stream().anyMatch(node -> node instanceof ProcessorNode processor && processor.operator().isCustom());
+        return part.sources().stream()
+                        .flatMap(source -> source.topics().stream())
+                        .anyMatch(topic -> topic.contains("SUBSCRIPTION"))
+                && part.nodes().stream()
+                        .anyMatch(node -> node instanceof ProcessorNode processor
+                                && processor.operator().isCustom());
     }
 
     private static boolean hasCycle(List<List<SubTopology>> groups, Predicate<String> isIgnored) {

@@ -59,7 +59,9 @@ final class Deployment {
                 id,
                 pipeline.applications(),
                 random.nextInt(4) == 0
-                                && (RandomPipeline.COMPARES_CYCLES || pipeline.outputs().isEmpty() || !Cycles.existIn(pipeline, id, Exchange.LOCAL))
+                                && (RandomPipeline.COMPARES_CYCLES
+                                        || pipeline.outputs().isEmpty()
+                                        || !Cycles.existIn(pipeline, id, Exchange.LOCAL))
                         ? Exchange.LOCAL
                         : Exchange.PACKED,
                 Pipeline.serdes(Map.of("exchange.buffer.bytes", bufferBytes)),

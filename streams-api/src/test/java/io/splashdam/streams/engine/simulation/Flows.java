@@ -61,7 +61,8 @@ final class Flows {
     }
 
     private Flow take(boolean isTable) {
-        Predicate<Flow> fits = flow -> (flow.table() != null) == isTable && !taken.contains(flow) && !isRelatedToTaken(flow);
+        Predicate<Flow> fits =
+                flow -> (flow.table() != null) == isTable && !taken.contains(flow) && !isRelatedToTaken(flow);
         List<Flow> candidates =
                 (random.nextInt(5) == 0 ? all : unused).stream().filter(fits).toList();
         if (candidates.isEmpty() && random.nextInt(3) == 0) {

@@ -25,7 +25,8 @@ final class PlainLoops {
     static Stream<String> sessions(List<Message> records, long gapMs) {
         List<String> lines = new ArrayList<>();
         records.stream().collect(Collectors.groupingBy(Message::keyText)).forEach((key, ofKey) -> {
-            long[] timesMs = ofKey.stream().mapToLong(Message::timestampMs).sorted().toArray();
+            long[] timesMs =
+                    ofKey.stream().mapToLong(Message::timestampMs).sorted().toArray();
             int first = 0;
             for (int last = 0; last < timesMs.length; last++) {
                 if (last == timesMs.length - 1 || timesMs[last + 1] - timesMs[last] > gapMs) {
@@ -43,8 +44,12 @@ final class PlainLoops {
         List<Message> rightsAlone = new ArrayList<>(isOuter ? rights : List.of());
         for (Message left : lefts) {
             for (Message right : rights) {
-                if (left.keyText().equals(right.keyText()) && Math.abs(left.timestampMs() - right.timestampMs()) <= differenceMs) {
-                    joined.add(pair(left.timestampMs() > right.timestampMs() ? left : right, left.valueText(), right.valueText()));
+                if (left.keyText().equals(right.keyText())
+                        && Math.abs(left.timestampMs() - right.timestampMs()) <= differenceMs) {
+                    joined.add(pair(
+                            left.timestampMs() > right.timestampMs() ? left : right,
+                            left.valueText(),
+                            right.valueText()));
                     leftsAlone.remove(left);
                     rightsAlone.remove(right);
                 }

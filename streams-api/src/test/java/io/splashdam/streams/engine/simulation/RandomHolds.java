@@ -64,7 +64,8 @@ final class RandomHolds {
         }
 
         Chain with(KStream<String, String> next, UnaryOperator<Stream<Message>> step) {
-            return new Chain(next, records.andThen(all -> step.apply(all.stream()).toList()));
+            return new Chain(
+                    next, records.andThen(all -> step.apply(all.stream()).toList()));
         }
     }
 
@@ -84,7 +85,8 @@ final class RandomHolds {
     }
 
     private Scenario generate() {
-        describe("disorder " + disorderMs + (hasWatermarks ? ", watermarks" : "") + (switchesToArrival ? ", switches to arrival" : ""));
+        describe("disorder " + disorderMs + (hasWatermarks ? ", watermarks" : "")
+                + (switchesToArrival ? ", switches to arrival" : ""));
         Chain first = chain(true);
         int choice = random.nextInt(6);
         Function<List<SourceRecord>, Stream<String>> loop =
@@ -93,7 +95,8 @@ final class RandomHolds {
         pipeline.outputs().keySet().forEach(topic -> pipeline.partitions().put(topic, 1));
         finishApplication();
         List<SourceRecord> input = new ArrayList<>(RandomInput.of(pipeline, random, isLive, disorderMs));
-        Results expected = new Results(Map.of(LATE, List.of(), RESULTS, loop.apply(input).sorted().toList()));
+        Results expected = new Results(
+                Map.of(LATE, List.of(), RESULTS, loop.apply(input).sorted().toList()));
         long endMs = 1_000_000;
         for (String topic : pipeline.inputs().keySet()) {
             for (int number = 0; number < partitions; number++) {
@@ -108,11 +111,16 @@ final class RandomHolds {
         String topic = topic("in");
         pipeline.inputs().put(topic, Pipeline.Kind.STREAM);
         Consumed<String, String> consumed = Consumed.with(Serdes.String(), Serdes.String());
-        consumed = hasWatermarks ? consumed.withWatermarks(Watermarks.outOfOrderness(Duration.ofMillis(disorderMs))) : consumed;
+        consumed = hasWatermarks
+                ? consumed.withWatermarks(Watermarks.outOfOrderness(Duration.ofMillis(disorderMs)))
+                : consumed;
         describe("stream " + topic);
         Chain chain = new Chain(
                 builder.stream(topic, consumed).filter((key, value) -> !value.equals(END)),
-                input -> input.stream().filter(record -> record.partition().topic().equals(topic)).map(SourceRecord::message).toList());
+                input -> input.stream()
+                        .filter(record -> record.partition().topic().equals(topic))
+                        .map(SourceRecord::message)
+                        .toList());
         for (int count = random.nextInt(5); count > 0; count--) {
             chain = step(chain, mayChangeApplication);
         }
@@ -127,18 +135,22 @@ final class RandomHolds {
                 describe("  selectKey, repartition");
                 return chain.with(
                         in.selectKey((key, value) -> Values.key(value, salt)).repartition(),
-                        all -> all.map(each -> Message.of(each.timestampMs(), Values.key(each.valueText(), salt), each.valueText())));
+                        all -> all.map(each ->
+                                Message.of(each.timestampMs(), Values.key(each.valueText(), salt), each.valueText())));
             }
             case 2 -> {
                 describe("  filter");
                 Predicate<String> passes = value -> Values.hash(value, salt, 3) == 0;
-                return chain.with(in.filter((key, value) -> passes.test(value)), all -> all.filter(each -> passes.test(each.valueText())));
+                return chain.with(
+                        in.filter((key, value) -> passes.test(value)),
+                        all -> all.filter(each -> passes.test(each.valueText())));
             }
             case 3 -> {
                 describe("  mapAsync");
                 return chain.with(
                         in.mapAsync(calls, Async.unordered().withTimeout(Duration.ofSeconds(30))),
-                        all -> all.map(each -> Message.of(each.timestampMs(), each.keyText(), OpenCalls.resultOf(each.valueText()))));
+                        all -> all.map(each ->
+                                Message.of(each.timestampMs(), each.keyText(), OpenCalls.resultOf(each.valueText()))));
             }
             case 4 -> {
                 return chain.with(throughOwnTopic(in, mayChangeApplication && random.nextBoolean()));
@@ -194,31 +206,51 @@ final class RandomHolds {
         describe((isSession ? "sessions " : "windows ") + size + ", grace " + grace() + ", " + emit);
         KGroupedStream<String, String> grouped = chain.stream().groupByKey();
         KTable<Windowed<String>, Long> counts = isSession
-                ? grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(size, grace())).withLateRecords(LATE).emitStrategy(strategy).count()
-                : grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace()).advanceBy(Duration.ofMillis(advanceMs))).withLateRecords(LATE).emitStrategy(strategy).count();
-        counts = emit.equals("suppress") ? counts.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded())) : counts;
-        counts.toStream().map((key, count) -> KeyValue.pair(Values.window(key), Values.text(count))).to(RESULTS);
+                ? grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(size, grace()))
+                        .withLateRecords(LATE)
+                        .emitStrategy(strategy)
+                        .count()
+                : grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace()).advanceBy(Duration.ofMillis(advanceMs)))
+                        .withLateRecords(LATE)
+                        .emitStrategy(strategy)
+                        .count();
+        counts = emit.equals("suppress")
+                ? counts.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
+                : counts;
+        counts.toStream()
+                .map((key, count) -> KeyValue.pair(Values.window(key), Values.text(count)))
+                .to(RESULTS);
         pipeline.outputs().put(RESULTS, emit.equals("on update") ? Pipeline.Kind.TABLE : Pipeline.Kind.FINAL);
-        return chain.records().andThen(all -> isSession ? PlainLoops.sessions(all, size.toMillis()) : PlainLoops.windows(all, size.toMillis(), advanceMs));
+        return chain.records()
+                .andThen(all -> isSession
+                        ? PlainLoops.sessions(all, size.toMillis())
+                        : PlainLoops.windows(all, size.toMillis(), advanceMs));
     }
 
     /** Without watermarks, an outer join does not wait for the grace period, as in Kafka Streams. */
     private Function<List<SourceRecord>, Stream<String>> join(Chain left, Chain right) {
         long differenceMs = 200L << random.nextInt(3);
         JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(differenceMs), grace());
-        StreamJoined<String, String, String> joined = StreamJoined.with(Serdes.String(), Serdes.String(), Serdes.String()).withLateRecords(LATE);
+        StreamJoined<String, String, String> joined = StreamJoined.with(
+                        Serdes.String(), Serdes.String(), Serdes.String())
+                .withLateRecords(LATE);
         boolean isOuter = isExact() && random.nextBoolean();
         describe((isOuter ? "outerJoin " : "join ") + differenceMs + ", grace " + grace());
-        (isOuter ? left.stream().outerJoin(right.stream(), Values::combine, windows, joined) : left.stream().join(right.stream(), Values::combine, windows, joined)).to(RESULTS);
+        (isOuter
+                        ? left.stream().outerJoin(right.stream(), Values::combine, windows, joined)
+                        : left.stream().join(right.stream(), Values::combine, windows, joined))
+                .to(RESULTS);
         pipeline.outputs().put(RESULTS, Pipeline.Kind.STREAM);
-        return input -> PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, isOuter);
+        return input ->
+                PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, isOuter);
     }
 
     /** In live input, a partition without records keeps the watermark back, and so do held records. */
     private Function<List<SourceRecord>, Stream<String>> process(Chain chain) {
         describe("process");
         long maxLagMs = isLive || hasHolds ? Long.MAX_VALUE : disorderMs + RandomInput.TICK_MS;
-        builder.addStateStore(Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore(TimerCheck.STORE), Serdes.String(), Serdes.Long()));
+        builder.addStateStore(Stores.keyValueStoreBuilder(
+                Stores.persistentKeyValueStore(TimerCheck.STORE), Serdes.String(), Serdes.Long()));
         chain.stream().process(() -> new TimerCheck(maxLagMs), TimerCheck.STORE).to(RESULTS);
         pipeline.outputs().put(RESULTS, Pipeline.Kind.STREAM);
         return chain.records().andThen(Results::records);
@@ -231,7 +263,10 @@ final class RandomHolds {
     }
 
     private void finishApplication() {
-        pipeline.applications().put("app" + (pipeline.applications().size() + 1), builder.build().snapshot());
+        pipeline.applications()
+                .put(
+                        "app" + (pipeline.applications().size() + 1),
+                        builder.build().snapshot());
         builder = new StreamsBuilder();
     }
 

@@ -94,5 +94,4 @@ final class RandomPipeline {
         pipeline.partitions().put(Pipeline.TIMED, partitions);
         pipeline.description().add("loader: raw, selectKey, to timed");
     }
-
 }

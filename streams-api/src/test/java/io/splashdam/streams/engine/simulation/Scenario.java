@@ -9,4 +9,5 @@ import java.util.List;
  * @param isLive false if the whole input is in the log at the start
  * @param switchesToArrival true if the last application is restarted with {@code processing.order=arrival}
  */
-record Scenario(Pipeline pipeline, List<SourceRecord> input, boolean isLive, boolean switchesToArrival, Results expected) {}
+record Scenario(
+        Pipeline pipeline, List<SourceRecord> input, boolean isLive, boolean switchesToArrival, Results expected) {}

@@ -42,7 +42,9 @@ final class Simulation {
         // The first numbers of generators with neighbouring seeds are similar.
         random = new Random(new SplittableRandom(seed).nextLong());
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
-        scenario = random.nextInt(3) == 0 ? RandomHolds.scenario(random, calls, clock) : RandomPipeline.scenario(random, calls);
+        scenario = random.nextInt(3) == 0
+                ? RandomHolds.scenario(random, calls, clock)
+                : RandomPipeline.scenario(random, calls);
         pipeline = scenario.pipeline();
         faultInterval = random.nextInt(4) * 6;
         markerSlowness = 1 + random.nextInt(4);

@@ -27,7 +27,8 @@ final class TimerCheck implements Processor<String, String, String, String> {
     public void init(ProcessorContext<String, String> processorContext) {
         context = processorContext;
         store = context.getStateStore(STORE);
-        context.schedule(Duration.ofMillis(RandomInput.TICK_MS), PunctuationType.STREAM_TIME, timeMs -> store.put(LAST, timeMs));
+        context.schedule(
+                Duration.ofMillis(RandomInput.TICK_MS), PunctuationType.STREAM_TIME, timeMs -> store.put(LAST, timeMs));
     }
 
     @Override
