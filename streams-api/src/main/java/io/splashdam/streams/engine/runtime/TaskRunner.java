@@ -106,6 +106,8 @@ final class TaskRunner {
         turn.begin();
         boolean hasPunctuated = false;
         try {
+            // A new task must know what is held before it releases records, because they carry that time.
+            hasUncommitted |= flow.advanceClocks();
             for (Task task : upstreamFirst) {
                 if (task.advanceWallClock(nowMs)) {
                     localPartitions.drain();

@@ -185,7 +185,9 @@ final class TaskWiring {
                 && order().awaitedWriters(queue.topic()).stream()
                         .anyMatch(writer ->
                                 order().watermarkBoundMs(writer.subTopology().id()) >= 0);
-        clock.addHold(source.name(), queue.writerClocks()::heldMs);
+        if (queue.isSplit()) {
+            clock.addHold(source.name(), queue.writerClocks()::heldMs);
+        }
         if (hasWatermarks) {
             clock.addInput(queue.writerClocks());
         }

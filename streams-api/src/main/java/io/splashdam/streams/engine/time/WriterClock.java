@@ -17,7 +17,9 @@ public final class WriterClock implements WatermarkInput {
 
     private long watermarkMs = NONE;
     private boolean isIdle;
-    private long heldMs = HeldTimes.NOTHING;
+
+    /** After a restart, the writer may hold anything until its first record or promise has arrived. */
+    private long heldMs = NONE;
 
     WriterClock(Stamp record, long boundMs, Runnable onChange) {
         this.record = record;
@@ -41,6 +43,9 @@ public final class WriterClock implements WatermarkInput {
     /** Called when all records of the writer before an offset have been processed, and no later one has been read. */
     public Promise onEmpty(long offset) {
         Promise promise = promises.at(offset);
+        if (round == 0 && promise.round() == 0) {
+            return promise;
+        }
         WriterTime promised = promise.time();
         // A promise may have been made before the last record was written.
         boolean isNewer = promise.frontier(round).compareTo(record.position()) >= 0;

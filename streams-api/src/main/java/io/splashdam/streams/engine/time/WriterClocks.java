@@ -26,6 +26,7 @@ public final class WriterClocks implements WatermarkInput {
         WriterClock writer = new WriterClock(record, boundMs, () -> hasChanged = true);
         writers.add(writer);
         watermark.add(writer);
+        hasChanged = true;
         return writer;
     }
 
