@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StatelessOperator;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.HeadersCodec;
+import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.time.TaskClock;
@@ -120,6 +121,7 @@ public final class Task implements AutoCloseable {
     /** Continues from the metadata of the committed offset of an input. Called before the first record. */
     public void resume(TaskInput input, CommitMetadata committed) {
         input.resume(committed.partitionTimeMs());
+        order.sequencer().resume(MergeState.decode(committed.order()).frontier());
         taskProgress.resume(committed.partitionTimeMs(), committed.ofTask().emittedMs());
         resumeStreamTime(committed.partitionTimeMs());
     }

@@ -91,6 +91,11 @@ public final class Sequencer {
         return new Gate(from, to);
     }
 
+    /** Continues from a committed {@link #frontier}, so that held records re-enter behind the records before them. */
+    public void resume(Position frontier) {
+        current.set(Position.max(current, frontier));
+    }
+
     /** Called before a record is processed. */
     public void begin(Position position) {
         current.set(position);
