@@ -55,6 +55,7 @@ final class RandomHolds {
     private final boolean hasWatermarks;
     private StreamsBuilder builder = new StreamsBuilder();
     private boolean hasHolds;
+    private boolean allowsOwnTopics;
     private boolean hasOwnTopics;
 
     /** A stream, and how a plain loop computes its records from the input. */
@@ -87,8 +88,10 @@ final class RandomHolds {
     private Scenario generate() {
         describe("disorder " + disorderMs + (hasWatermarks ? ", watermarks" : "")
                 + (switchesToArrival ? ", switches to arrival" : ""));
-        Chain first = chain(true);
         int choice = random.nextInt(6);
+        // A watermark does not wait for an input without watermarks, such as an own topic on the other side of a join.
+        allowsOwnTopics = !hasWatermarks || choice >= 2;
+        Chain first = chain(true);
         Function<List<SourceRecord>, Stream<String>> loop =
                 choice < 2 ? join(first, chain(false)) : choice == 2 && isExact() ? process(first) : window(first);
         pipeline.outputs().put(LATE, Pipeline.Kind.STREAM);
@@ -147,13 +150,14 @@ final class RandomHolds {
             }
             case 3 -> {
                 describe("  mapAsync");
+                hasHolds = true;
                 return chain.with(
                         in.mapAsync(calls, Async.unordered().withTimeout(Duration.ofSeconds(30))),
                         all -> all.map(each ->
                                 Message.of(each.timestampMs(), each.keyText(), OpenCalls.resultOf(each.valueText()))));
             }
             case 4 -> {
-                return chain.with(throughOwnTopic(in, mayChangeApplication && random.nextBoolean()));
+                return allowsOwnTopics ? chain.with(throughOwnTopic(in, mayChangeApplication && random.nextBoolean())) : chain;
             }
             default -> {
                 hasHolds = true;
@@ -245,7 +249,7 @@ final class RandomHolds {
                 PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, isOuter);
     }
 
-    /** In live input, a partition without records keeps the watermark back, and so do held records. */
+    /** In live input, a partition without records keeps the watermark back, and so do held records and open calls. */
     private Function<List<SourceRecord>, Stream<String>> process(Chain chain) {
         describe("process");
         long maxLagMs = isLive || hasHolds ? Long.MAX_VALUE : disorderMs + RandomInput.TICK_MS;
