@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the stream thread.
  */
 final class InputQueue {
-    /** The entry in the metadata of an offset that is committed inside a block; see {@link Origin#offsetOfRow}. */
+    /**
+     * The entry in the metadata of an offset that is committed inside a block, or with the progress of writers; see
+     * {@link Origin#offsetOfRow}. It ties that progress to the offset, because MirrorMaker copies metadata to other offsets.
+     */
     private static final String NEXT_ROW = CommitMetadata.OF_INPUT + "row";
 
     private static final long NOT_EMPTY = Long.MIN_VALUE;
@@ -163,12 +166,13 @@ final class InputQueue {
      * @param isCommitted false if the offset is not the one whose metadata has been resumed
      */
     void startAt(long offset, boolean isCommitted) {
-        long row = committed.emittedMs().getOrDefault(NEXT_ROW, 0L);
-        firstRow = Origin.blockOfRow(row) == offset ? row : Origin.offsetOfRow(offset, 0);
+        long row = committed.emittedMs().getOrDefault(NEXT_ROW, Origin.offsetOfRow(offset, 0));
+        boolean isResumed = isCommitted && Origin.blockOfRow(row) == offset;
+        firstRow = isResumed ? row : Origin.offsetOfRow(offset, 0);
         reportedRow = firstRow;
         lanes.startAt(offset);
         Map<Long, MergeState.Progress> writers =
-                isCommitted ? MergeState.decode(committed.order()).writers() : Map.of();
+                isResumed ? MergeState.decode(committed.order()).writers() : Map.of();
         writers.keySet().forEach(lanes::of);
         // Even if the order is no longer needed, some records behind the offset have been processed.
         isSplit |= lanes.all().size() > 1 || writers.values().stream().anyMatch(each -> each.nextRow() > firstRow);
@@ -181,10 +185,8 @@ final class InputQueue {
         CommitMetadata metadata = task.commitMetadata(partitionTimeMs);
         metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
         long baseRow = Origin.offsetOfRow(offset, 0);
-        if (Origin.blockOfRow(reportedRow) == offset && reportedRow > baseRow) {
-            baseRow = reportedRow;
-            metadata = metadata.with(NEXT_ROW, baseRow);
-        }
+        boolean isInBlock = Origin.blockOfRow(reportedRow) == offset && reportedRow > baseRow;
+        baseRow = isInBlock ? reportedRow : baseRow;
         SortedMap<Long, MergeState.Progress> writers = new TreeMap<>();
         for (Lane lane : lanes.all()) {
             MergeState.Progress own = lane.progress();
@@ -195,6 +197,7 @@ final class InputQueue {
                 writers.put(lane.writer(), new MergeState.Progress(nextRow, timeMs));
             }
         }
+        metadata = isInBlock || !writers.isEmpty() ? metadata.with(NEXT_ROW, baseRow) : metadata;
         return metadata.withOrder(new MergeState(task.frontier(), times, writers).encode());
     }
 

@@ -1,0 +1,87 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.local.GroupOffsets.Committed;
+import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.processor.TimestampExtractor;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The reader of an ordered topic neither loses records nor stalls when offsets, topics and settings change. */
+class OrderFaultsIT {
+    private static final TopicPartition MID = new TopicPartition("mid", 0);
+    private static final TimestampExtractor SAME_TIME = (record, previous) -> record.timestamp();
+
+    private final Rig rig;
+    private final List<String> seen = new CopyOnWriteArrayList<>();
+
+    OrderFaultsIT(@TempDir Path temp) {
+        rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"));
+        rig.create("mid");
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    /** MirrorMaker translates an offset, and copies its metadata. */
+    @Test
+    void progressOfWritersDoesNotApplyToAnotherOffset() throws Exception {
+        rig.lines.writeByKey("in", "k", "a", 10);
+        runToTheEnd(throughMid(SAME_TIME));
+        commit(MID, new Committed(0, committed(MID).metadata()));
+
+        runToTheEnd(throughMid(SAME_TIME));
+
+        assertThat(seen).containsExactly("a", "a");
+    }
+
+    private Consumer<StreamsBuilder> throughMid(TimestampExtractor extractor) {
+        return builder -> {
+            builder.stream("in").to("mid");
+            observe(builder.stream("mid", Consumed.<String, String>as("reader").withTimestampExtractor(extractor)));
+        };
+    }
+
+    /** The window makes the records keep their order. */
+    private void observe(KStream<String, String> records) {
+        records.peek((key, value) -> seen.add(value))
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
+                .count();
+    }
+
+    private void runToTheEnd(Consumer<StreamsBuilder> topology, Object... settings) throws InterruptedException {
+        try (KafkaStreams app = rig.start(Mode.EMBEDDED, topology, settings)) {
+            Rig.catchUp(app);
+        }
+    }
+
+    private Committed committed(TopicPartition partition) {
+        return rig.client
+                .groupOffsets()
+                .committedWithMetadata("app")
+                .join()
+                .getOrDefault(partition, new Committed(0, ""));
+    }
+
+    private void commit(TopicPartition partition, Committed offset) {
+        rig.client
+                .groupOffsets()
+                .commitWithMetadata("app", Map.of(partition, offset))
+                .join();
+    }
+}
