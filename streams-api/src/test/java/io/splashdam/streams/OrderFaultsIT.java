@@ -18,6 +18,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The reader of an ordered topic neither loses records nor stalls when offsets, topics and settings change. */
 class OrderFaultsIT {
@@ -47,6 +49,18 @@ class OrderFaultsIT {
         runToTheEnd(throughMid(SAME_TIME));
 
         assertThat(seen).containsExactly("a", "a");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "STANDALONE"})
+    void readingContinuesAfterAnOffsetBeyondTheEnd(Mode mode) throws Exception {
+        rig.lines.writeByKey("mid", "k", "a", 10);
+        commit(MID, new Committed(100, ""));
+
+        KafkaStreams app = rig.start(mode, throughMid(null));
+
+        Rig.eventually(() -> assertThat(seen).containsExactly("a"));
+        Rig.catchUp(app);
     }
 
     private Consumer<StreamsBuilder> throughMid(TimestampExtractor extractor) {

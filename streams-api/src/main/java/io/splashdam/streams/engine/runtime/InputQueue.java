@@ -227,6 +227,11 @@ final class InputQueue {
         if (order.refusesBlocks()) {
             PackedInput.expectNoBlocks(batch);
         }
+        if (isSplit && lanes.isRewound(batch)) {
+            lanes.rewindTo(batch.offset(0));
+            firstRow = Math.min(firstRow, Origin.offsetOfRow(batch.offset(0), 0));
+            knownOffset = 0;
+        }
         long round = batch.nextOffset() <= knownOffset ? knownRound : reading.nextRound();
         if (isSplit) {
             lanes.split(batch, round, maxBytes);

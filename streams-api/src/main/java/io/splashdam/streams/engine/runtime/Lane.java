@@ -164,7 +164,7 @@ final class Lane implements Merge.Input {
 
     /** Returns the first row that has not been processed. */
     long nextRow() {
-        return isEmpty() ? Math.max(nextRow, Origin.offsetOfRow(addedOffset, 0)) : nextRow;
+        return isEmpty() && Origin.blockOfRow(nextRow) != addedOffset ? Origin.offsetOfRow(addedOffset, 0) : nextRow;
     }
 
     long addedOffset() {
@@ -174,6 +174,15 @@ final class Lane implements Merge.Input {
     /** Notes that the writer has no further records before an offset. */
     void advanceTo(long offset) {
         addedOffset = offset;
+    }
+
+    /** Forgets that records from an offset on have been added or processed. Queued records remain. */
+    void rewindTo(long offset) {
+        addedOffset = Math.min(addedOffset, offset);
+        nextRow = Math.min(nextRow, Origin.offsetOfRow(offset, 0));
+        if (packed != null && isEmpty()) {
+            packed.skipBefore(nextRow);
+        }
     }
 
     /** Adds a batch, which the lane owns from now on. */

@@ -73,6 +73,17 @@ final class Lanes {
         return lane.addedOffset() < seenOffset;
     }
 
+    /** Returns true if the source has gone back by itself, as it does when its offset is beyond the end of the log. */
+    boolean isRewound(SourceBatch batch) {
+        return batch.offset(0) < cursor;
+    }
+
+    /** Makes all lanes accept the records from an earlier offset on. */
+    void rewindTo(long offset) {
+        startAt(offset);
+        all().forEach(lane -> lane.rewindTo(offset));
+    }
+
     /** Adds a whole batch to one lane, which owns it from now on. */
     void addTo(Lane lane, SourceBatch batch) {
         lane.add(batch);
@@ -81,11 +92,6 @@ final class Lanes {
 
     /** Copies the records of the next batch to their lanes. Above {@code maxBytes}, each lane keeps only its share. */
     void split(SourceBatch batch, long round, long maxBytes) {
-        if (batch.nextOffset() < cursor) {
-            // The log has been truncated.
-            startAt(batch.nextOffset());
-            all().forEach(lane -> lane.advanceTo(Math.min(lane.addedOffset(), cursor)));
-        }
         long shareBytes = sizeBytes() > maxBytes ? maxBytes / byWriter.size() : Long.MAX_VALUE;
         Map<Lane, SourceBatch> taken = new HashMap<>();
         Map<Lane, Long> skippedFrom = new HashMap<>();

@@ -22,7 +22,7 @@ public final class Frontier {
 
     /** Adds a promise about the records from an offset on. */
     public void add(long endOffset, Promise next) {
-        if (pending.size() == MAX_PENDING || (!pending.isEmpty() && pending.getLast().endOffset >= endOffset)) {
+        while (pending.size() == MAX_PENDING || (!pending.isEmpty() && pending.getLast().endOffset >= endOffset)) {
             pending.removeLast();
         }
         pending.add(new Pending(endOffset, next));
