@@ -63,6 +63,20 @@ class OrderFaultsIT {
         Rig.catchUp(app);
     }
 
+    @Test
+    void extractorGetsTheTimeOfItsWriterAfterARestart() throws Exception {
+        rig.client.growTopic("in", 2);
+        Consumer<StreamsBuilder> topology =
+                throughMid((record, previous) -> record.value().equals("first") ? 1_000 : previous);
+        rig.lines.write("in", 1, "first");
+        runToTheEnd(topology);
+        rig.lines.write("in", 1, "second");
+
+        runToTheEnd(topology);
+
+        assertThat(seen).containsExactly("first", "second");
+    }
+
     private Consumer<StreamsBuilder> throughMid(TimestampExtractor extractor) {
         return builder -> {
             builder.stream("in").to("mid");

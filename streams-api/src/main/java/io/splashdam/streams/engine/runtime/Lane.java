@@ -152,6 +152,9 @@ final class Lane implements Merge.Input {
         nextRow = progress.nextRow();
         addedOffset = Origin.blockOfRow(nextRow);
         logicalTimeMs = progress.logicalTimeMs();
+        if (logicalTimeMs != TaskProgress.NONE) {
+            input.resume(logicalTimeMs);
+        }
         if (packed != null) {
             packed.skipBefore(nextRow);
         }

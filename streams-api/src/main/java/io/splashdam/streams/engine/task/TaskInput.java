@@ -112,7 +112,8 @@ public final class TaskInput {
         return partitionTimeMs;
     }
 
-    void resume(long committedTimeMs) {
+    /** Sets the partition time, which a timestamp extractor receives. */
+    public void resume(long committedTimeMs) {
         partitionTimeMs = committedTimeMs;
     }
 
