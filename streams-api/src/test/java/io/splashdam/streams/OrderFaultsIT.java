@@ -7,6 +7,7 @@ import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.nio.file.Path;
@@ -75,6 +76,24 @@ class OrderFaultsIT {
         runToTheEnd(topology);
 
         assertThat(seen).containsExactly("first", "second");
+    }
+
+    @Test
+    void readerDoesNotWaitForTheRepartitionTopicOfAnEarlierRun() throws Exception {
+        Consumer<StreamsBuilder> topology = builder -> {
+            builder.stream("in").repartition(Repartitioned.as("keys")).to("mid");
+            observe(builder.stream("mid"));
+        };
+        rig.lines.writeByKey("in", "k", "a", 10);
+        runToTheEnd(topology, "exchange", "packed");
+        runToTheEnd(topology, "exchange", "local");
+        // The same happens when the offset expires, because no task commits it any longer.
+        commit(new TopicPartition("app-keys-repartition", 0), new Committed(0, ""));
+        rig.lines.writeByKey("mid", "k", "b", 20);
+
+        runToTheEnd(topology, "exchange", "local");
+
+        assertThat(seen).containsExactly("a", "b");
     }
 
     private Consumer<StreamsBuilder> throughMid(TimestampExtractor extractor) {

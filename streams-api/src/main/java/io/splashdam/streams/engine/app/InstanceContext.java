@@ -102,6 +102,12 @@ public record InstanceContext(
         return Objects.requireNonNullElseGet(chosenExchange.get(), () -> settings.exchange(logClient));
     }
 
+    /** Returns false before the start if the exchange is that of the last run. */
+    boolean isKnownToBeLocal() {
+        return exchange() == Exchange.LOCAL
+                && (chosenExchange.get() != null || settings.exchange().isPresent());
+    }
+
     /** A topology that has only global stores needs neither a group nor stream threads. */
     boolean isInGroup(ProcessorTopology topology) {
         return exchange().hasTopics()

@@ -192,12 +192,14 @@ final class TopicWatch implements AutoCloseable {
             return OrderPlan.ARRIVAL;
         }
         List<OrderPlan.Application> all = new ArrayList<>();
-        all.add(new OrderPlan.Application(config.applicationId(), topology));
+        all.add(new OrderPlan.Application(config.applicationId(), topology, exchange == Exchange.LOCAL));
         for (Lifecycle other : pipeline) {
             AppSettings settings = other.context().settings();
             if (settings.keepsOrder(other.context().exchange(), other.topology())) {
                 all.add(new OrderPlan.Application(
-                        settings.applicationId(), FoundSources.soFar(other.topology(), settings, logClient::topics)));
+                        settings.applicationId(),
+                        FoundSources.soFar(other.topology(), settings, logClient::topics),
+                        other.context().isKnownToBeLocal()));
             }
         }
         return new OrderPlan(config.applicationId(), exchange == Exchange.LOCAL, all);

@@ -44,7 +44,7 @@ final class Rounds {
     /** If the ends take longer, a topic may have been deleted. */
     private static final int ENDS_TIMEOUT_MS = 1_000;
 
-    /** The topics of other applications may grow. */
+    /** The topics of other applications may grow, and retention may delete their first records. */
     private static final long PARTITION_COUNTS_AGE_MS = 10_000;
 
     private final TaskPlan plan;
@@ -151,15 +151,16 @@ final class Rounds {
     private Result read(long round, Set<TopicPartition> own, Set<Merged> merged, long nowMs) {
         Map<String, Set<String>> topics = upstream.topics(merged.stream().flatMap(each -> each.writers.stream()));
         Map<Input, Committed> commits = new HashMap<>();
-        for (String id : topics.keySet()) {
-            logClient.latestCommits(id).forEach((partition, commit) -> {
+        topics.forEach((id, ofApplication) -> logClient.latestCommits(id).forEach((partition, commit) -> {
+            if (ofApplication.contains(partition.topic())) {
                 MergeState state = MergeState.decodeOfTask(
                         CommitMetadata.decode(commit.metadata()).order());
                 commits.put(new Input(id, partition), new Committed(commit.offset(), state));
-            });
-        }
+            }
+        }));
         if (Math.abs(nowMs - countedAtMs) > PARTITION_COUNTS_AGE_MS) {
             countedAtMs = nowMs;
+            beginningOffsets.clear();
             partitionCounts.clear();
         }
         Map<TopicPartition, Long> ends =

@@ -39,8 +39,22 @@ public final class OrderPlan {
     private final Set<String> deliveredAtOnce = new HashSet<>();
     private final SortedSet<String> gaps = new TreeSet<>();
 
-    /** An application of the pipeline. Its sources have the topics of their patterns, and the default extractor. */
-    public record Application(String id, ProcessorTopology topology) {
+    /**
+     * An application of the pipeline. Its sources have the topics of their patterns, and the default extractor.
+     *
+     * @param isLocal true if it is known to have {@code exchange=local}
+     */
+    public record Application(String id, ProcessorTopology topology, boolean isLocal) {
+        /** Creates an application whose exchange is unknown. */
+        public Application(String id, ProcessorTopology topology) {
+            this(id, topology, false);
+        }
+
+        /** Returns false for an exchange in memory. An earlier run may have left a topic with its name. */
+        boolean readsFromLog(String logTopic) {
+            return !isLocal || !isRepartition(logTopic);
+        }
+
         String logTopic(String topic) {
             return topology.isRepartition(topic) ? id + "-" + topic : topic;
         }
@@ -77,7 +91,7 @@ public final class OrderPlan {
 
     /** Returns the plan of an application that is not part of a pipeline. */
     public static OrderPlan alone(String applicationId, boolean isLocal, ProcessorTopology topology) {
-        return new OrderPlan(applicationId, isLocal, List.of(new Application(applicationId, topology)));
+        return new OrderPlan(applicationId, isLocal, List.of(new Application(applicationId, topology, isLocal)));
     }
 
     private void findAwaitedWriters(Part reader, boolean isLocal) {

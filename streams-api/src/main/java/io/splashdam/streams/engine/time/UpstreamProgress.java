@@ -66,7 +66,9 @@ public final class UpstreamProgress {
         return writers.flatMap(part -> graph.upstream(part).stream())
                 .collect(Collectors.groupingBy(
                         part -> part.application().id(),
-                        Collectors.flatMapping(part -> part.inputs().stream(), Collectors.toSet())));
+                        Collectors.flatMapping(
+                                part -> part.inputs().stream().filter(part.application()::readsFromLog),
+                                Collectors.toSet())));
     }
 
     /** Sets the round from which {@link #promises} are derived. */
