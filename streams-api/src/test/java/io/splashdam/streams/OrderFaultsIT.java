@@ -9,6 +9,7 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,6 +95,23 @@ class OrderFaultsIT {
         runToTheEnd(topology, "exchange", "local");
 
         assertThat(seen).containsExactly("a", "b");
+    }
+
+    @Test
+    void pausedApplicationWithWatermarksIsCaughtUp() throws Exception {
+        rig.lines.writeByKey("in", "k", "a", 10);
+        KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> observe(builder.stream(
+                                "in", Consumed.<String, String>as("in").withWatermarks(Watermarks.ascending()))
+                        .repartition()),
+                "exchange",
+                "packed");
+        Rig.catchUp(app);
+
+        app.pause();
+
+        Rig.catchUp(app);
     }
 
     private Consumer<StreamsBuilder> throughMid(TimestampExtractor extractor) {

@@ -403,6 +403,11 @@ public final class Engine implements AutoCloseable {
         return taskRunner.deferred().dueInMs();
     }
 
+    /** Sets the wall-clock time for reading, while {@link #punctuate} must not be called. */
+    void setReadTime(long nowMs) {
+        wiring.flow().setTime(nowMs);
+    }
+
     /** Must be called before each poll; see {@link RecordFlow#prepareRead}. Returns the partitions to pause. */
     Set<TopicPartition> prepareRead() {
         return wiring.flow().prepareRead();

@@ -48,7 +48,9 @@ final class WorkCycle {
 
     /** A punctuator may start asynchronous calls, so it does not run while a commit waits for them. */
     private void punctuate() {
-        if (!isPaused && !isAwaitingCalls && engine.punctuate(clock.millis())) {
+        if (isPaused || isAwaitingCalls) {
+            engine.setReadTime(clock.millis());
+        } else if (engine.punctuate(clock.millis())) {
             metrics.punctuated();
         }
     }
