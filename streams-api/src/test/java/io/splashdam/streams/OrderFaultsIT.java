@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Repartitioned;
@@ -112,6 +114,35 @@ class OrderFaultsIT {
         app.pause();
 
         Rig.catchUp(app);
+    }
+
+    @Test
+    void taskWithoutRecordsCommitsTheEndOfAHold() throws Exception {
+        rig.create("last");
+        long nowMs = System.currentTimeMillis();
+        rig.lines.writeByKey("in", "k", "a", nowMs);
+
+        rig.start(Mode.EMBEDDED, builder -> {
+            builder.stream("in")
+                    .delay(Duration.ofSeconds(2))
+                    .filter((key, value) -> false)
+                    .to("mid");
+            builder.stream("mid").to("last");
+            observe(builder.stream("last"));
+        });
+
+        Rig.eventually(() -> assertThat(heldMs(MID)).containsExactly(nowMs));
+        Rig.eventually(() -> assertThat(heldMs(MID)).isEmpty());
+    }
+
+    private List<Long> heldMs(TopicPartition partition) {
+        return MergeState.decode(
+                        CommitMetadata.decode(committed(partition).metadata()).order())
+                .times()
+                .values()
+                .stream()
+                .map(time -> time.heldMs())
+                .toList();
     }
 
     private Consumer<StreamsBuilder> throughMid(TimestampExtractor extractor) {

@@ -142,10 +142,11 @@ final class GroupClock {
         }
         Map<Long, WriterTime> committed = queues.get(0).times();
         boolean isDue = Math.abs(nowMs - committedAtMs) >= IDLE_INTERVAL_MS;
-        return times().entrySet().stream().anyMatch(each -> {
-            WriterTime before = committed.getOrDefault(each.getKey(), WriterTime.UNKNOWN);
-            return !each.getValue().equals(before)
-                    && (isDue || !before.isIdle() || !each.getValue().isIdle());
+        Map<Long, WriterTime> times = times();
+        return outputs.stream().anyMatch(output -> {
+            WriterTime before = committed.getOrDefault(output.key, WriterTime.UNKNOWN);
+            WriterTime now = times.getOrDefault(output.key, WriterTime.UNKNOWN);
+            return !now.equals(before) && (isDue || !before.isIdle() || !now.isIdle());
         });
     }
 
