@@ -145,6 +145,22 @@ class OrderFaultsIT {
                 .toList();
     }
 
+    @Test
+    void recordWithTheGreatestTimestampDoesNotWait() throws Exception {
+        rig.client.growTopic("in", 2);
+        rig.lines.writeByKey("in", "k", "a", Long.MAX_VALUE);
+
+        runToTheEnd(
+                builder -> builder.<String, String>stream("in")
+                        .merge(builder.stream("mid"))
+                        .peek((key, value) -> seen.add(value))
+                        .toTable(),
+                "timestamp.ahead.max.ms",
+                Long.MAX_VALUE);
+
+        assertThat(seen).containsExactly("a");
+    }
+
     private Consumer<StreamsBuilder> throughMid(TimestampExtractor extractor) {
         return builder -> {
             builder.stream("in").to("mid");

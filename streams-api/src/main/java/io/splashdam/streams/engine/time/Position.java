@@ -16,8 +16,8 @@ public final class Position implements Comparable<Position> {
     /** Precedes all records. Must not be modified. */
     public static final Position FIRST = new Position();
 
-    /** Follows all records. Must not be modified. */
-    public static final Position LAST = new Position().append(Long.MAX_VALUE);
+    /** Follows all records, even one with the greatest timestamp. Must not be modified. */
+    public static final Position LAST = new Position().append(Long.MAX_VALUE).append(Long.MAX_VALUE);
 
     /** The numbers that describe the source record. */
     private static final int SOURCE_RECORD_LENGTH = 3;
