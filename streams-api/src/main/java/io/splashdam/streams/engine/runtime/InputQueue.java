@@ -36,6 +36,9 @@ final class InputQueue {
 
     private static final long NOT_EMPTY = Long.MIN_VALUE;
 
+    /** The objects and arrays of a batch without records. Live input can have a batch for each record. */
+    private static final long BATCH_BYTES = 400;
+
     private final Task task;
     private final InputOrder order;
     private final Reading reading;
@@ -316,9 +319,9 @@ final class InputQueue {
         return !wanted.isEmpty();
     }
 
-    /** An empty batch counts too, so that the size tells whether a lane is empty. */
+    /** Returns the memory that a batch takes. It is never 0, so that the size tells whether a lane is empty. */
     static long sizeBytes(SourceBatch batch) {
-        return 1 + batch.records().sizeBytes();
+        return BATCH_BYTES + batch.records().sizeBytes();
     }
 
     long sizeBytes() {

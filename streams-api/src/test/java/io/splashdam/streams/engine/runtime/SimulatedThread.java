@@ -167,7 +167,8 @@ public final class SimulatedThread {
      */
     public void expectBoundedQueues(long limitBytes, long maxBatchBytes) {
         for (InputQueue queue : wiring.queues().values()) {
-            long maxBytes = 2 * limitBytes + 2 * (queue.lanes().size() + 1) * maxBatchBytes;
+            long batchBytes = maxBatchBytes + InputQueue.sizeBytes(new SourceBatch());
+            long maxBytes = 2 * limitBytes + 2 * (queue.lanes().size() + 1) * batchBytes;
             if (queue.isSplit() && queue.sizeBytes() > maxBytes) {
                 throw new AssertionError("Expected at most " + maxBytes + " bytes in the queue of " + queue.partition()
                         + ", but found " + queue.sizeBytes());
