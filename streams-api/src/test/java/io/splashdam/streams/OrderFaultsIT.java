@@ -13,12 +13,16 @@ import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.processor.TimestampExtractor;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,6 +163,29 @@ class OrderFaultsIT {
                 Long.MAX_VALUE);
 
         assertThat(seen).containsExactly("a");
+    }
+
+    @Test
+    void offsetOfAQuietPartitionIsCommittedAgainBeforeItExpires() throws Exception {
+        AtomicLong aheadMs = new AtomicLong();
+        Time time = (Time) Proxy.newProxyInstance(
+                Time.class.getClassLoader(),
+                new Class<?>[] {Time.class},
+                (proxy, method, arguments) -> System.currentTimeMillis() + aheadMs.get());
+        StreamsBuilder builder = new StreamsBuilder();
+        throughMid(null).accept(builder);
+        rig.lines.writeByKey("in", "k", "a", 10);
+        Properties settings = rig.settings("bootstrap.servers", rig.bootstrap(), "exchange", "local");
+        try (KafkaStreams app = new KafkaStreams(builder.build(), settings, time)) {
+            app.start();
+            Rig.catchUp(app);
+            TopicPartition quiet = new TopicPartition("in", 0);
+            commit(quiet, new Committed(0, ""));
+
+            aheadMs.set(Duration.ofHours(2).toMillis());
+
+            Rig.eventually(() -> assertThat(committed(quiet).offset()).isEqualTo(1));
+        }
     }
 
     private Consumer<StreamsBuilder> throughMid(TimestampExtractor extractor) {

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.streams.processor.TaskId;
@@ -23,6 +24,9 @@ final class TaskRunner {
     /** How long rows wait for a commit before they are sent without it. */
     private static final long LINGER_MS = 200;
 
+    /** Without a group member, the offset of a quiet partition expires. Later tasks would then wait for its records. */
+    private static final long RENEW_OFFSETS_MS = 3_600_000;
+
     private final ProcessorTopology topology;
     private final EngineConfig config;
     private final TaskWiring wiring;
@@ -37,6 +41,7 @@ final class TaskRunner {
     private boolean hasUncommitted;
     private long nowMs;
     private long sentMs;
+    private long renewedMs;
 
     private volatile Map<TaskId, Long> idlingSinceMs = Map.of();
 
@@ -103,6 +108,7 @@ final class TaskRunner {
         this.nowMs = nowMs;
         flow.setTime(nowMs);
         idlePartitions.forEach(each -> each.advance(wiring.queues(), nowMs));
+        renewOffsetsIfDue();
         turn.begin();
         boolean hasPunctuated = false;
         try {
@@ -122,6 +128,14 @@ final class TaskRunner {
             return hasPunctuated;
         } catch (OperatorFailure e) {
             throw ProcessingFailure.of(e, topology, ProcessingFailure.IN_PUNCTUATION);
+        }
+    }
+
+    private void renewOffsetsIfDue() {
+        if (Math.abs(nowMs - renewedMs) >= RENEW_OFFSETS_MS && !wiring.order().equals(OrderPlan.ARRIVAL)) {
+            renewedMs = nowMs;
+            wiring.queues().forEach((partition, queue) -> flow.nextOffsets().put(partition, queue.position()));
+            hasUncommitted |= !flow.nextOffsets().isEmpty();
         }
     }
 
