@@ -62,6 +62,7 @@ final class Changelogs implements AutoCloseable {
             latest.sorted()
                     .forEach(record -> stores.put(text(record.key()), StoreDefinition.parse(text(record.value()))));
             stores.remove(StoreDefinitions.EXCHANGE);
+            stores.remove(StoreDefinitions.OUTLINE);
             return stores;
         }
         for (String topic : topics) {

@@ -44,8 +44,8 @@ final class Shop implements AutoCloseable {
                     "p" + i % PRODUCTS, i, START_MS - PRODUCTS + i % PRODUCTS + i / PRODUCTS * PRICE_INTERVAL_MS))
             .toList();
 
-    final Splashdam splashdam = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "200"));
-    final String bootstrap = splashdam.listen(0);
+    final Splashdam splashdam;
+    final String bootstrap;
 
     record Order(String id, String customer, String product, long timeMs) {}
 
@@ -54,6 +54,14 @@ final class Shop implements AutoCloseable {
     record Price(String product, int cents, long timeMs) {}
 
     Shop() {
+        this(Map.of());
+    }
+
+    Shop(Map<String, String> brokerSettings) {
+        Map<String, String> settings = new HashMap<>(brokerSettings);
+        settings.put("group.initial.rebalance.delay.ms", "200");
+        splashdam = Splashdam.inMemory(settings);
+        bootstrap = splashdam.listen(0);
         write("orders", PARTITIONS, ORDERS, ORDER, Order::id, Order::timeMs);
         write("payments", PARTITIONS, PAYMENTS, PAYMENT, Payment::id, Payment::timeMs);
         write("prices", PARTITIONS, PRICES, PRICE, Price::product, Price::timeMs);

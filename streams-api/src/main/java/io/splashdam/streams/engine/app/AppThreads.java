@@ -126,7 +126,7 @@ public final class AppThreads {
             globalStreamThread = globalThread(openStores);
         }
         changes.record(context.clock().millis());
-        TopicWatch watch = new TopicWatch(topology, context, this::usePlan);
+        TopicWatch watch = new TopicWatch(topology, context, changes.separateApplications(), this::usePlan);
         topicWatch = watch;
         changes.onTopicsCreated(context.clock().millis());
         if (isInGroup) {

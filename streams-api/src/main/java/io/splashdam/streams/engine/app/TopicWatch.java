@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.changes.SeparateApplications;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.GroupLayout;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -10,7 +11,7 @@ import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
-import java.util.ArrayList;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks regularly whether the source topics have changed: a topic has new partitions, has been deleted, or is new and
- * matches a pattern. It then plans the tasks again.
+ * matches a pattern, or has other writers. It then plans the tasks again.
  *
  * <p>Thread-safe. The checks run on a thread of their own, so that they do not delay records.
  */
@@ -41,6 +42,8 @@ final class TopicWatch implements AutoCloseable {
     private final LogClient logClient;
     private final Exchange exchange;
     private final List<Lifecycle> pipeline;
+    private final SeparateApplications separate;
+    private final InstantSource clock;
     private final long intervalMs;
     private final Consumer<Plan> onChange;
     private final Map<String, Integer> firstPartitions;
@@ -60,15 +63,23 @@ final class TopicWatch implements AutoCloseable {
      *
      * @throws StartFailure if a topic is missing
      */
-    TopicWatch(ProcessorTopology topology, InstanceContext context, Consumer<Plan> onChange) {
+    TopicWatch(
+            ProcessorTopology topology,
+            InstanceContext context,
+            SeparateApplications separate,
+            Consumer<Plan> onChange) {
         this.config = context.settings();
         this.logClient = context.logClient();
         this.exchange = context.exchange();
         this.pipeline = Objects.requireNonNull(context.pipeline().get());
+        this.separate = separate;
+        this.clock = context.clock();
         this.intervalMs = config.topicCheckIntervalMs();
         this.onChange = onChange;
         this.firstPartitions = partitions(topology, topology.subTopologies());
+        separate.read(members(topology));
         this.plan = plan(topology, firstPartitions);
+        separate.record(plan.tasks(), clock.millis());
         plan.tasks()
                 .order()
                 .gaps()
@@ -141,9 +152,11 @@ final class TopicWatch implements AutoCloseable {
             globalPartitions = partitions(plan.topology(), plan.topology().globals());
             ProcessorTopology topology = FoundSources.soFar(plan.topology(), config, logClient::topics);
             Map<String, Integer> partitions = partitions(topology, topology.subTopologies());
+            separate.read(members(topology));
             if (!partitions.equals(plan.sourcePartitions()) || hasOtherWriters()) {
                 Plan next = plan(topology, partitions);
                 expectSameOwners(next);
+                separate.record(next.tasks(), clock.millis());
                 plan = next;
                 log.info(
                         "Application {}: the source topics now have these partitions: {}",
@@ -188,30 +201,41 @@ final class TopicWatch implements AutoCloseable {
     }
 
     private OrderPlan order(ProcessorTopology topology) {
+        return config.keepsOrder(exchange, topology)
+                ? new OrderPlan(
+                        config.applicationId(),
+                        exchange == Exchange.LOCAL,
+                        separate.with(members(topology).keySet()))
+                : OrderPlan.ARRIVAL;
+    }
+
+    /** Returns the applications of the pipeline that keep the order, or none if this application does not keep it. */
+    private Map<OrderPlan.Application, AppSettings> members(ProcessorTopology topology) {
+        Map<OrderPlan.Application, AppSettings> all = new HashMap<>();
         if (!config.keepsOrder(exchange, topology)) {
-            return OrderPlan.ARRIVAL;
+            return all;
         }
-        List<OrderPlan.Application> all = new ArrayList<>();
-        all.add(new OrderPlan.Application(config.applicationId(), topology, exchange == Exchange.LOCAL));
+        all.put(new OrderPlan.Application(config.applicationId(), topology, exchange == Exchange.LOCAL), config);
         for (Lifecycle other : pipeline) {
             AppSettings settings = other.context().settings();
             if (settings.keepsOrder(other.context().exchange(), other.topology())) {
-                all.add(new OrderPlan.Application(
-                        settings.applicationId(),
-                        FoundSources.soFar(other.topology(), settings, logClient::topics),
-                        other.context().isKnownToBeLocal()));
+                all.put(
+                        new OrderPlan.Application(
+                                settings.applicationId(),
+                                FoundSources.soFar(other.topology(), settings, logClient::topics), other.context().isKnownToBeLocal()), settings);
             }
         }
-        return new OrderPlan(config.applicationId(), exchange == Exchange.LOCAL, all);
+        return all;
     }
 
-    /** Returns true if another application of the pipeline now has more tasks before this one. */
+    /** Returns true if an upstream application has changed, or now has more tasks before this one. */
     private boolean hasOtherWriters() {
         TaskPlan tasks = plan.tasks();
-        return !pipeline.isEmpty()
-                && !tasks.withOrder(tasks.order(), logClient::partitionCount)
-                        .upstreamTasks()
-                        .equals(tasks.upstreamTasks());
+        return separate.hasChanged()
+                || (!pipeline.isEmpty()
+                        && !tasks.withOrder(tasks.order(), logClient::partitionCount)
+                                .upstreamTasks()
+                                .equals(tasks.upstreamTasks()));
     }
 
     private Set<TopicPartition> added(Map<String, Integer> sourcePartitions) {

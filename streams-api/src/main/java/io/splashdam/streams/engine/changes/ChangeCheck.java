@@ -33,6 +33,7 @@ public final class ChangeCheck {
     private DeclaredState declared;
     private StoredState stored;
     private StatePlan plan;
+    private StoreDefinition outline;
 
     /**
      * Compares a topology with the log, and changes nothing.
@@ -61,6 +62,7 @@ public final class ChangeCheck {
         }
         StoreDefinition recorded =
                 Objects.requireNonNullElse(definitions.remove(StoreDefinitions.EXCHANGE), StoreDefinition.UNKNOWN);
+        outline = Objects.requireNonNullElse(definitions.remove(StoreDefinitions.OUTLINE), StoreDefinition.UNKNOWN);
         exchange = new ExchangeCheck(topology, settings, logClient, topics, recorded);
         declared = DeclaredState.of(topology, settings, exchange.exchange());
         stored = topics.isEmpty()
@@ -93,6 +95,11 @@ public final class ChangeCheck {
     /** Returns the exchange with which the application runs. */
     public Exchange exchange() {
         return exchange.exchange();
+    }
+
+    /** Returns the applications that are started separately, and share topics with this one. */
+    public SeparateApplications separateApplications() {
+        return new SeparateApplications(settings, logClient, outline);
     }
 
     /** Returns what a start does with the state. */

@@ -8,6 +8,8 @@
  * </pre>
  *
  * <p>{@link io.splashdam.streams.engine.changes.ChangeCheck} does this on the thread that starts the application.
+ * {@link io.splashdam.streams.engine.changes.SeparateApplications} uses the same topic to tell other applications how
+ * their inputs are written.
  */
 @NullMarked
 package io.splashdam.streams.engine.changes;

@@ -12,7 +12,7 @@ import java.util.function.LongPredicate;
  * @param topic the name of the topic in the topology
  * @param isOrdered false if the task takes its records by their timestamps, as in Kafka Streams
  * @param writers the tasks whose records are merged; empty if the partition is read like a source
- * @param application see {@link io.splashdam.streams.engine.time.OrderPlan#applicationIndex}
+ * @param application see {@link io.splashdam.streams.engine.time.OrderPlan#applicationNumber}
  */
 record InputOrder(
         String topic,

@@ -235,6 +235,12 @@ final class InputQueue {
             firstRow = Math.min(firstRow, Origin.offsetOfRow(batch.offset(0), 0));
             knownOffset = 0;
         }
+        if (order.isOrdered()
+                && order.writers().isEmpty()
+                && batch.records().count() > 0
+                && PositionHeader.isAmong(batch.records().headers(0))) {
+            reading.reportUnknownWriter(partition().topic());
+        }
         long round = batch.nextOffset() <= knownOffset ? knownRound : reading.nextRound();
         if (isSplit) {
             lanes.split(batch, round, maxBytes);
@@ -271,7 +277,8 @@ final class InputQueue {
 
     /** Returns true if an empty lane whose writer makes no promises need not be awaited. */
     boolean hasNoMore(Lane lane) {
-        return isSplit ? !lanes.isBehind(lane) : reading.isReadToEnd(partition());
+        // A partition stays split when its writers are no longer awaited.
+        return !(isSplit && lanes.isBehind(lane)) && (!order.writers().isEmpty() || reading.isReadToEnd(partition()));
     }
 
     /** Starts the time of {@link #isIdling} if the queue is empty. */

@@ -5,6 +5,8 @@ import io.splashdam.streams.engine.metrics.InputLags;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +25,7 @@ final class Reading {
     /** Full batches that have been processed, whose memory is used again. */
     private final Deque<SourceBatch> spare = new ArrayDeque<>();
 
+    private final Set<String> reportedTopics = new HashSet<>();
     private final InputLags lags;
     private final long maxTaskIdleMs;
     private final long maxAheadMs;
@@ -72,6 +75,16 @@ final class Reading {
                     Instant.ofEpochMilli(timestampMs),
                     maxAheadMs,
                     futureRecords);
+        }
+    }
+
+    /** Logs once that a topic has positions, but is read like a source. */
+    void reportUnknownWriter(String topic) {
+        if (reportedTopics.add(topic)) {
+            log.warn(
+                    "Topic {} has records with positions, but this application does not wait for their writer, so a backlog"
+                            + " can make them late. If the writer is started separately, add its id to upstream.applications",
+                    topic);
         }
     }
 

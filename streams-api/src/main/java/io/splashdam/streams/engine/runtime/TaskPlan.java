@@ -54,11 +54,15 @@ public record TaskPlan(
      * @param partitionCount returns the number of partitions of a source topic of any application
      */
     public TaskPlan withOrder(OrderPlan kept, ToIntFunction<String> partitionCount) {
-        Map<OrderPlan.Application, TaskPlan> plans = new HashMap<>();
+        Map<OrderPlan.Application, Map<Integer, Integer>> plans = new HashMap<>();
         Map<Part, Integer> counts = new HashMap<>();
         for (Part part : kept.upstream()) {
-            TaskPlan plan = plans.computeIfAbsent(part.application(), each -> of(each.topology(), partitionCount));
-            counts.put(part, plan.partitions.getOrDefault(part.subTopology().id(), 0));
+            Map<Integer, Integer> tasks = plans.computeIfAbsent(
+                    part.application(),
+                    each -> each.taskCounts().isEmpty()
+                            ? of(each.topology(), partitionCount).partitions
+                            : each.taskCounts());
+            counts.put(part, tasks.getOrDefault(part.subTopology().id(), 0));
         }
         return new TaskPlan(groups, partitions, repartitionPartitionCounts, addedPartitions, kept, counts);
     }

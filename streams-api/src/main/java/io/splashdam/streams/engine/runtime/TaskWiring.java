@@ -169,7 +169,7 @@ final class TaskWiring {
                     taskPlan.order().isOrdered(part.id()),
                     taskPlan.awaitedWriters(topic, config.maxMetadataBytes()),
                     source.timestampExtractor() != null,
-                    order().applicationIndex(),
+                    order().applicationNumber(),
                     order().watermarkBoundMs(part.id()));
             InputQueue queue = new InputQueue(task, order, reading, source.watermarks());
             queues.put(read, queue);

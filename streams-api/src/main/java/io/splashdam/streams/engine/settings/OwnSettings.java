@@ -30,6 +30,10 @@ final class OwnSettings extends SettingTable {
         define("exchange.buffer.bytes", Type.LONG, EngineConfig.DEFAULT_WAITING_BYTES, atLeast(1))
                 .means("The memory of a thread for records that [wait for a slower writer](time.md#what-it-costs)."
                         + " Further ones are read from the log again.");
+        define("ordered.topics", Type.LIST, "")
+                .means(
+                        "Output topics that keep the [order](time.md#the-rule) for applications that are started separately."
+                                + " These name this application in `upstream.applications`.");
         define(
                         "offset.metadata.max.bytes",
                         Type.INT,
@@ -68,6 +72,9 @@ final class OwnSettings extends SettingTable {
         define("timestamp.ahead.max.ms", Type.LONG, EngineConfig.DEFAULT_MAX_AHEAD_MS, atLeast(0))
                 .means(
                         "A timestamp that is further ahead of the wall clock [advances no time](time.md#timestamps-in-the-future).");
+        define("upstream.applications", Type.LIST, "")
+                .means("The ids of applications that are started separately, and whose `ordered.topics` this one reads."
+                        + " Records wait while one of them has a backlog, so remove one that is gone for good.");
 
         in(Scope.CLIENTS);
         define("cluster.timeout.ms", Type.LONG, null)

@@ -28,7 +28,7 @@ public final class OrderPlan {
 
     private final PipelineGraph graph;
     private final Observers observers;
-    private final int applicationIndex;
+    private final int applicationNumber;
     private final Map<Integer, Part> parts = new HashMap<>();
     private final Map<Integer, CallStages> stages = new HashMap<>();
     private final Map<String, List<Part>> awaitedWriters = new HashMap<>();
@@ -43,8 +43,13 @@ public final class OrderPlan {
      * An application of the pipeline. Its sources have the topics of their patterns, and the default extractor.
      *
      * @param isLocal true if it is known to have {@code exchange=local}
+     * @param taskCounts by sub-topology; empty if they follow from the topology
      */
-    public record Application(String id, ProcessorTopology topology, boolean isLocal) {
+    public record Application(String id, ProcessorTopology topology, boolean isLocal, Map<Integer, Integer> taskCounts) {
+        public Application(String id, ProcessorTopology topology, boolean isLocal) {
+            this(id, topology, isLocal, Map.of());
+        }
+
         /** Creates an application whose exchange is unknown. */
         public Application(String id, ProcessorTopology topology) {
             this(id, topology, false);
@@ -73,8 +78,7 @@ public final class OrderPlan {
     public OrderPlan(String applicationId, boolean isLocal, List<Application> pipeline) {
         this.graph = new PipelineGraph(pipeline);
         this.observers = new Observers(graph);
-        this.applicationIndex =
-                pipeline.stream().map(Application::id).sorted().toList().indexOf(applicationId);
+        this.applicationNumber = applicationId.hashCode() & 0xff_ffff;
         graph.parts().stream()
                 .filter(part -> part.application().id().equals(applicationId))
                 .forEach(part -> parts.put(part.subTopology().id(), part));
@@ -193,7 +197,7 @@ public final class OrderPlan {
     }
 
     /** Returns true if a part has watermarks, or a delay or retry whose records later operators wait for. */
-    private boolean limitsTime(Part part) {
+    public boolean limitsTime(Part part) {
         return part.subTopology().sources().stream().anyMatch(source -> source.watermarks() != null)
                 || part.subTopology().nodes().stream()
                         .anyMatch(node -> node instanceof ProcessorNode processor
@@ -215,9 +219,9 @@ public final class OrderPlan {
         return Collections.unmodifiableSet(awaitedWriters.keySet());
     }
 
-    /** Returns the number that orders the applications of the pipeline when they read the same record. */
-    public int applicationIndex() {
-        return applicationIndex;
+    /** Returns the number that orders applications when they read the same record. They need not know each other. */
+    public int applicationNumber() {
+        return applicationNumber;
     }
 
     /** Returns true if the tasks of a sub-topology take their records by position. */

@@ -43,6 +43,11 @@ public final class PositionHeader {
         return all;
     }
 
+    /** Returns true if one of the headers is that of a position. */
+    public static boolean isAmong(List<Header> headers) {
+        return find(headers) != null;
+    }
+
     /** Returns the headers without that of a position. */
     public static List<Header> remove(List<Header> headers) {
         if (find(headers) == null) {

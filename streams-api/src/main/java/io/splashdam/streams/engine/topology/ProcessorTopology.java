@@ -6,11 +6,13 @@ import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +34,14 @@ public class ProcessorTopology {
 
     ProcessorTopology(TopologyGraph graph) {
         this(() -> graph);
+    }
+
+    /** Returns a topology that cannot run, and only has sub-topologies and the names of its repartition topics. */
+    public static ProcessorTopology outline(List<SubTopology> parts, List<String> repartitions) {
+        Map<String, Repartition> byTopic = repartitions.stream()
+                .collect(Collectors.toMap(topic -> topic, topic -> new Repartition(topic, 0, false)));
+        return new ProcessorTopology(new TopologyGraph(
+                Map.of(), Map.of(), Map.of(), byTopic, Map.of(), parts, List.of(), List.of(), new CallSites()));
     }
 
     private TopologyGraph graph() {

@@ -1,0 +1,130 @@
+package io.splashdam.streams.engine.changes;
+
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.topology.OperatorSpec;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SourceTimestampExtractor;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import io.splashdam.streams.kstream.Watermarks;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Describes an application for those that wait for its progress, and do not have its code. Immutable.
+ *
+ * <pre>
+ *   upstream=importer   repartitions=by-product   sub-topologies=0,1   local=false
+ *   0.inputs=orders     0.extracted=orders        0.outputs=by-product   0.tasks=4   0.timed=true
+ * </pre>
+ */
+record Outline(String id, StoreDefinition recorded) {
+    private static final SourceTimestampExtractor EXTRACTOR = new SourceTimestampExtractor() {};
+
+    /** Describes the application that has a plan. Outputs without positions are left out. */
+    static Outline of(String id, TaskPlan tasks) {
+        OrderPlan order = tasks.order();
+        Map<String, String> fields = new HashMap<>();
+        tasks.partitions().forEach((number, count) -> {
+            SubTopology part = order.part(number).subTopology();
+            Stream<SourceNode> extracting =
+                    part.sources().stream().filter(source -> source.timestampExtractor() != null);
+            Stream<String> outputs = part.sinks().stream()
+                    .map(SinkNode::topic)
+                    .filter(topic -> order.hasPositions(topic)
+                            || tasks.repartitionPartitionCounts().containsKey(topic));
+            fields.put(number + ".inputs", text(part.sources().stream().flatMap(source -> source.topics().stream())));
+            fields.put(number + ".extracted", text(extracting.flatMap(source -> source.topics().stream())));
+            fields.put(number + ".outputs", text(outputs));
+            fields.put(number + ".tasks", count.toString());
+ fields.put("local", String.valueOf(order.part(number).application().isLocal()));
+            fields.put(number + ".timed", String.valueOf(order.limitsTime(order.part(number))));
+        });
+        Stream<String> writers = order.mergedTopics().stream()
+                .flatMap(topic -> order.awaitedWriters(topic).stream())
+                .map(writer -> writer.application().id());
+        fields.put("upstream", text(writers.filter(writer -> !writer.equals(id))));
+        fields.put("repartitions", text(tasks.repartitionPartitionCounts().keySet().stream()));
+        fields.put("sub-topologies", text(tasks.partitions().keySet().stream().map(String::valueOf)));
+        return new Outline(id, new StoreDefinition(fields));
+    }
+
+    private static String text(Stream<String> names) {
+        return names.distinct().sorted().collect(Collectors.joining(","));
+    }
+
+    private List<String> list(String field) {
+        return recorded.get(field).isEmpty()
+                ? List.of()
+                : List.of(recorded.get(field).split(","));
+    }
+
+    /** Returns the ids of the applications whose topics this one merges. */
+    List<String> upstream() {
+        return list("upstream");
+    }
+
+    /** Returns true if the application writes a topic with positions. */
+    boolean writes(String topic) {
+        return list("sub-topologies").stream()
+                .anyMatch(part -> list(part + ".outputs").contains(topic));
+    }
+
+    /** Returns a copy with a task for each partition of the inputs, which may have grown since the application has run. */
+    Outline withPartitions(ToIntFunction<String> partitionCount) {
+        StoreDefinition grown = recorded;
+        for (String part : list("sub-topologies")) {
+            int tasks = list(part + ".inputs").stream()
+                    .map(topic -> list("repartitions").contains(topic) ? Exchange.physical(id, topic) : topic)
+                    .mapToInt(partitionCount)
+                    .reduce(Integer.parseInt(recorded.get(part + ".tasks")), Math::max);
+            grown = grown.with(part + ".tasks", String.valueOf(tasks));
+        }
+        return new Outline(id, grown);
+    }
+
+    /** Returns the application with a topology in which each source of a sub-topology leads to each sink. */
+    Application application() {
+        List<SubTopology> parts = new ArrayList<>();
+        Map<Integer, Integer> taskCounts = new HashMap<>();
+        for (String part : list("sub-topologies")) {
+            // A reader plans for watermarks in the same way as for delays and retries.
+            Watermarks watermarks = Boolean.parseBoolean(recorded.get(part + ".timed")) ? Watermarks.ascending() : null;
+            List<String> inputs = list(part + ".inputs");
+            List<TopologyNode> nodes = new ArrayList<>();
+            for (String topic : inputs) {
+                SourceTimestampExtractor extractor = list(part + ".extracted").contains(topic) ? EXTRACTOR : null;
+                nodes.add(new SourceNode(topic, List.of(topic), null, null, null, null, extractor, watermarks));
+            }
+            list(part + ".outputs").forEach(topic -> nodes.add(new SinkNode("to " + topic, inputs, topic, null, null)));
+            parts.add(new SubTopology(Integer.parseInt(part), nodes, List.of()));
+            taskCounts.put(Integer.valueOf(part), Integer.valueOf(recorded.get(part + ".tasks")));
+        }
+        return new Application(id, ProcessorTopology.outline(parts, list("repartitions")), Boolean.parseBoolean(recorded.get("local")), taskCounts);
+    }
+
+    /** Returns an application that stands for unknown readers of some topics, and observes their order. */
+    static Application readerOf(List<String> topics) {
+        OperatorSpec observer = new OperatorSpec() {
+            @Override
+            public boolean isCustom() {
+                return true;
+            }
+        };
+        List<TopologyNode> nodes = List.of(
+                new SourceNode("source", topics, null, null, null),
+                new ProcessorNode("observer", List.of("source"), observer, List.of()));
+        return new Application("", ProcessorTopology.outline(List.of(new SubTopology(0, nodes, List.of())), List.of()));
+    }
+}
