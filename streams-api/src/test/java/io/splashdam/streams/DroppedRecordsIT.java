@@ -80,7 +80,7 @@ class DroppedRecordsIT {
         assertThat(run("topic", oneAhead))
                 .singleElement()
                 .asString()
-                .contains("3 so far", "exchange=local", "withWatermarks");
+                .contains("3 so far", "exchange=packed", "withWatermarks");
     }
 
     @Test

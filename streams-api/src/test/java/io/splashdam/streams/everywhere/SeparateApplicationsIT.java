@@ -1,5 +1,6 @@
 package io.splashdam.streams.everywhere;
 
+import org.junit.jupiter.api.Tag;
 import static io.splashdam.streams.everywhere.Shop.ORDER;
 import static io.splashdam.streams.everywhere.Shop.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -121,6 +122,7 @@ class SeparateApplicationsIT {
     }
 
     @Test
+    @Tag("soak")
     void windowWithAnExtractorCountsAllOrders() throws Exception {
         startWriter();
         startReader(writer, AS_ORDERS.withTimestampExtractor((record, before) -> ((Order) record.value()).timeMs()));
@@ -129,6 +131,7 @@ class SeparateApplicationsIT {
     }
 
     @Test
+    @Tag("soak")
     void windowWaitsForTheRetriesOfTheWriter() throws Exception {
         KafkaStreams retrying = start(
                 writer,
@@ -160,6 +163,7 @@ class SeparateApplicationsIT {
     }
 
     @Test
+    @Tag("soak")
     void readerWaitsForTheFirstOfThreeApplications() throws Exception {
         stopWriterInItsBacklog();
         start(
@@ -179,6 +183,7 @@ class SeparateApplicationsIT {
     }
 
     @Test
+    @Tag("soak")
     void readerPlansAgainWhenTheWriterGetsMoreTasks() throws Exception {
         String empty = topic("empty", 1);
         start(
@@ -196,6 +201,7 @@ class SeparateApplicationsIT {
     }
 
     @Test
+    @Tag("soak")
     void removingAWriterLosesAndDoublesNothing() throws Exception {
         stopWriterInItsBacklog();
         startCopy(Map.of("upstream.applications", writer));
@@ -209,6 +215,7 @@ class SeparateApplicationsIT {
     }
 
     @Test
+    @Tag("soak")
     void resetAndRerunOfTheWriterDoNotBlockTheReader() throws Exception {
         KafkaStreams first = startWriter();
         startCopy(Map.of("upstream.applications", writer));
@@ -231,6 +238,7 @@ class SeparateApplicationsIT {
     }
 
     @Test
+    @Tag("soak")
     void readerWithoutTheSettingWarnsOnce() throws Exception {
         assertThat(startWriter().awaitCaughtUp(TIMEOUT)).isTrue();
         ByteArrayOutputStream logged = new ByteArrayOutputStream();

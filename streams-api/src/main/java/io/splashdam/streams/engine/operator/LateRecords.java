@@ -97,19 +97,23 @@ public final class LateRecords {
             TopicPartition ahead = read == null || isTaken ? null : partitionTimes.aheadAt(closingMs);
             Cause cause =
                     isTaken ? Cause.LATE_FOR_SOME_WINDOWS : ahead != null ? Cause.LATE_PARTITION_BEHIND : Cause.LATE;
-            drops.report(cause, origin, in.timestampMs(), () -> details(streamTimeMs, ahead));
+            drops.report(cause, origin, in.timestampMs(), () -> details(streamTimeMs, read, ahead));
         }
         isMissed = false;
     }
 
-    private String details(long streamTimeMs, @Nullable TopicPartition ahead) {
+    private String details(long streamTimeMs, @Nullable TopicPartition read, @Nullable TopicPartition ahead) {
         String window =
                 startMs == endMs ? "" : ", window " + DropCounts.time(startMs) + " to " + DropCounts.time(endMs);
         String time = (usesWatermarks ? ", watermark " : ", stream time ") + DropCounts.time(streamTimeMs);
         if (ahead != null) {
             return window + time + ", closed by partition " + ahead.partition() + " of " + ahead.topic();
         }
-        return window + time;
+        // The partition from which the record came before the repartitioning is unknown.
+        return read != null && read.topic().endsWith("-repartition")
+                ? window + time + ". It has passed a repartition topic, which keeps the order of time only with exchange=packed"
+                        + " and processing.order=time. If a producer lags, use Consumed.withWatermarks too"
+                : window + time;
     }
 
     private static Header header(String name, long timeMs) {
