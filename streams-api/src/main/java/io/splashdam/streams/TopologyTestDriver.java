@@ -1,5 +1,7 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.topology.Upstream;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
@@ -248,6 +250,10 @@ public class TopologyTestDriver implements Closeable {
         isBegun = true;
         topology = FoundSources.of(topology, config.applicationId(), defaultExtractor, log::topics);
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, config.exchange());
+        // A driver has one order anyway, but only a plan lets time wait for delays and retries.
+        if (config.exchange() == Exchange.LOCAL && !new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()) {
+            taskPlan = taskPlan.withOrder(OrderPlan.alone(config.applicationId(), true, topology), log::partitionCount);
+        }
         for (List<SubTopology> group : taskPlan.groups()) {
             Engine engine = new Engine(topology, taskPlan, config, log, stores);
             engines.add(engine);

@@ -59,6 +59,17 @@ class OrderFaultsIT {
         assertThat(seen).containsExactly("a", "a");
     }
 
+    @Test
+    void recordFromBeforeATopicWasOrderedIsNotOvertaken() throws Exception {
+        rig.lines.writeByKey("mid", "other", "far ahead", 9_000);
+        rig.lines.writeByKey("mid", "k", "old", 1_000);
+        rig.lines.writeByKey("in", "k", "new", 2_000);
+
+        runToTheEnd(throughMid(null));
+
+        assertThat(seen).containsExactly("far ahead", "old", "new");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"EMBEDDED", "STANDALONE"})
     void readingContinuesAfterAnOffsetBeyondTheEnd(Mode mode) throws Exception {

@@ -170,7 +170,13 @@ final class ConnectedTasks {
                 return null;
             }
         }
-        return isWaiting ? merge.next() : merge.first();
+        Lane lane = isWaiting ? merge.next() : merge.first();
+        Lane earlier = lane == null ? null : lane.queue().unstampedBefore(lane);
+        if (earlier == null) {
+            return lane;
+        }
+        merge.prefer(earlier);
+        return earlier;
     }
 
     /** Returns the lanes for which the earliest record waits. */

@@ -54,6 +54,9 @@ final class InputQueue {
     /** False if all records go to one lane. */
     private boolean isSplit;
 
+    /** The lane of {@link PositionHeader#NO_WRITER}, once it exists. */
+    private @Nullable Lane unstamped;
+
     private CommitMetadata committed = CommitMetadata.NONE;
 
     /** The progress of the lanes that are created now. */
@@ -105,7 +108,8 @@ final class InputQueue {
         Lane lane = new Lane(this, writer, input, rule, packed);
         lane.startAt(new MergeState.Progress(
                 Math.max(firstRow, Origin.offsetOfRow(lanes.seenOffset(), 0)), TaskProgress.NONE));
-        return lane;
+ unstamped = writer == PositionHeader.NO_WRITER ? lane : unstamped;
+ return lane;
     }
 
     TopicPartition partition() {
@@ -123,6 +127,16 @@ final class InputQueue {
 
     Collection<Lane> lanes() {
         return lanes.all();
+    }
+
+    /**
+     * Returns the lane of the records without a position, if its next record precedes that of another lane in the log. It
+     * is not overtaken, because it may be an older value of the same key, from before the topic was ordered.
+     */
+    @Nullable
+    Lane unstampedBefore(Lane lane) {
+        Lane other = unstamped;
+        return isSplit && other != null && other.hasNext() && other.nextRow() < lane.nextRow() ? other : null;
     }
 
     boolean isOrdered() {
@@ -194,7 +208,9 @@ final class InputQueue {
         for (Lane lane : lanes.all()) {
             MergeState.Progress own = lane.progress();
             long impliedMs = isSplit ? TaskProgress.NONE : partitionTimeMs;
-            long timeMs = order.hasLogicalTime(lane.writer()) ? own.logicalTimeMs() : impliedMs;
+            // The time of a writer that no longer exists would stay in the metadata for ever.
+            boolean isKnown = lane.needsPromises() || lane.writer() == PositionHeader.NO_WRITER;
+            long timeMs = isKnown && order.hasLogicalTime(lane.writer()) ? own.logicalTimeMs() : impliedMs;
             long nextRow = isSplit ? own.nextRow() : baseRow;
             if (nextRow > baseRow || timeMs != impliedMs) {
                 writers.put(lane.writer(), new MergeState.Progress(nextRow, timeMs));

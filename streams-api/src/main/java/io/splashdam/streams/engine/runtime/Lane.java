@@ -292,7 +292,9 @@ final class Lane implements Merge.Input {
                 : clock != null
                         ? clock.onEmpty(addedOffset).frontier(ofRound)
                         : queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
-        return rule.isMonotonic() && !queue.isIdling() ? Position.max(position, promised) : promised;
+        // Records without a position that have been skipped must not be overtaken either.
+        boolean isBound = rule.isMonotonic() && (writer != PositionHeader.NO_WRITER || !queue.isSplit());
+        return isBound && !queue.isIdling() ? Position.max(position, promised) : promised;
     }
 
     /** Returns the timestamp of the next record. Requires {@link #hasNext}. */

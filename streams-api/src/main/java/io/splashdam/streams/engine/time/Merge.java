@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -92,6 +93,14 @@ public final class Merge<I extends Merge.Input> {
         Entry<I> first = ready.poll();
         current = first;
         return first == null ? null : first.input;
+    }
+
+    /** Lets the caller take the record of an input out of turn, instead of that of {@link #first}. The input must have one. */
+    public void prefer(I input) {
+        Entry<I> preferred = ready.stream().filter(each -> each.input.equals(input)).findAny().orElseThrow();
+        ready.remove(preferred);
+        ready.add(Objects.requireNonNull(current));
+        current = preferred;
     }
 
     private boolean mustWait(I first) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.delay;
 
+import io.splashdam.streams.kstream.TimeWindows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.streams.StreamsBuilder;
@@ -56,6 +57,25 @@ class DelayTest {
                     .as("what is left is the number of the last one")
                     .filteredOn(value -> value != null)
                     .hasSize(1);
+        }
+    }
+
+    @Test
+    void laterWindowsWaitForADelayedRecord() {
+        KStream<String, String> counts = in.delayUntil((key, value) -> key.equals("held") ? Instant.ofEpochMilli(101_000) : null)
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                .count()
+                .toStream((window, count) -> window.key())
+                .mapValues(count -> count.toString());
+        try (TopologyTestDriver driver = driver(counts)) {
+            TestInputTopic<String, String> topic = driver.createInputTopic("in", STRING, STRING);
+            topic.pipeInput("held", "v", 1);
+            topic.pipeInput("later", "v", 500);
+
+            driver.advanceWallClockTime(Duration.ofSeconds(1));
+
+            assertThat(driver.createOutputTopic("out", STRING, STRING).readKeyValuesToMap()).containsOnlyKeys("held", "later");
         }
     }
 
