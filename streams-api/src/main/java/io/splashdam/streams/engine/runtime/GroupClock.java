@@ -111,14 +111,16 @@ final class GroupClock {
         }
     }
 
-    /** Advances between records. Returns true if records were forwarded. */
+    /** Advances between records, but not past those that wait or are known to come. Returns true if records were forwarded. */
     boolean advance() {
+        long upToMs = Long.MAX_VALUE;
         for (InputQueue queue : queues) {
             if (!queue.isEmpty()) {
                 return advance(logicalTimeMs);
             }
+            upToMs = Math.min(upToMs, queue.promisedTimeMs());
         }
-        return advance(Long.MAX_VALUE);
+        return advance(upToMs);
     }
 
     private boolean advance(long upToMs) {

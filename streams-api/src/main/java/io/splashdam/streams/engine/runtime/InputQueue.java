@@ -151,6 +151,11 @@ final class InputQueue {
         return writerClocks;
     }
 
+    /** Returns the logical time up to which the empty queue gets no more records from the tasks that write it. */
+    long promisedTimeMs() {
+        return isSplit && reading.mayWait() ? writerClocks.promisedTimeMs() : Long.MAX_VALUE;
+    }
+
     @Nullable
     PartitionWatermark watermark() {
         return watermark;

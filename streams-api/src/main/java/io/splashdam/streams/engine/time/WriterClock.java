@@ -15,6 +15,7 @@ public final class WriterClock implements WatermarkInput {
     /** The round of the last record that has been read. */
     private long round;
 
+    private long promisedTimeMs = NONE;
     private long watermarkMs = NONE;
     private boolean isIdle;
 
@@ -46,7 +47,8 @@ public final class WriterClock implements WatermarkInput {
         if (round == 0 && promise.round() == 0) {
             return promise;
         }
-        WriterTime promised = promise.time();
+        promisedTimeMs = promise.position().timeMs();
+ WriterTime promised = promise.time();
         // A promise may have been made before the last record was written.
         boolean isNewer = promise.frontier(round).compareTo(record.position()) >= 0;
         set(
@@ -77,5 +79,10 @@ public final class WriterClock implements WatermarkInput {
 
     long heldMs() {
         return heldMs;
+    }
+
+    /** Returns the logical time up to which the writer has no further records, as of the last {@link #onEmpty}. */
+    long promisedTimeMs() {
+        return promisedTimeMs;
     }
 }

@@ -56,4 +56,9 @@ public final class WriterClocks implements WatermarkInput {
     public long heldMs() {
         return updated().heldMs;
     }
+
+    /** Returns the logical time up to which no writer has further records. All their records must have been processed. */
+    public long promisedTimeMs() {
+        return writers.stream().mapToLong(WriterClock::promisedTimeMs).reduce(Long.MAX_VALUE, Math::min);
+    }
 }

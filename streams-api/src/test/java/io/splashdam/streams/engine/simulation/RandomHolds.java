@@ -55,7 +55,6 @@ final class RandomHolds {
     private final boolean hasWatermarks;
     private StreamsBuilder builder = new StreamsBuilder();
     private boolean hasHolds;
-    private boolean allowsOwnTopics;
     private boolean hasOwnTopics;
 
     /** A stream, and how a plain loop computes its records from the input. */
@@ -88,10 +87,8 @@ final class RandomHolds {
     private Scenario generate() {
         describe("disorder " + disorderMs + (hasWatermarks ? ", watermarks" : "")
                 + (switchesToArrival ? ", switches to arrival" : ""));
-        int choice = random.nextInt(6);
-        // A watermark does not wait for an input without watermarks, such as an own topic on the other side of a join.
-        allowsOwnTopics = !hasWatermarks || choice >= 2;
         Chain first = chain(true);
+        int choice = random.nextInt(6);
         Function<List<SourceRecord>, Stream<String>> loop =
                 choice < 2 ? join(first, chain(false)) : choice == 2 && isExact() ? process(first) : window(first);
         pipeline.outputs().put(LATE, Pipeline.Kind.STREAM);
@@ -157,7 +154,7 @@ final class RandomHolds {
                                 Message.of(each.timestampMs(), each.keyText(), OpenCalls.resultOf(each.valueText()))));
             }
             case 4 -> {
-                return allowsOwnTopics ? chain.with(throughOwnTopic(in, mayChangeApplication && random.nextBoolean())) : chain;
+                return chain.with(throughOwnTopic(in, mayChangeApplication && random.nextBoolean()));
             }
             default -> {
                 hasHolds = true;
