@@ -95,8 +95,7 @@ public interface OperatorContext {
     OperatorFailureHandler failureHandler();
 
     /**
-     * Returns true if a table forwards only the last value of each key per commit, and false if it forwards every
-     * update.
+     * Returns true if tables have caches, and false if each of them forwards every update.
      */
     boolean isCaching();
 

@@ -517,7 +517,7 @@ public final class TaskBuilder {
             return environment.isCaching()
                     // Event time would overtake changes that are held back until the commit.
                     && !taskProgress.usesWatermarks()
-                    && !areResultsObserved();
+                    ;
         }
 
         @Override

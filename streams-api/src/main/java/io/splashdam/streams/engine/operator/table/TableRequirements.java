@@ -30,6 +30,11 @@ public final class TableRequirements {
 
     /** Returns true if the table may forward only the last value of each key per commit. */
     public boolean allowsCache(OperatorContext context) {
+        return hasCache(context) && !context.areResultsObserved();
+    }
+
+    /** Returns true if the table would have a cache in Kafka Streams. */
+    public boolean hasCache(OperatorContext context) {
         return context.isCaching() && (!isEachChangeRequired || context.commitsEachRecord());
     }
 

@@ -88,8 +88,9 @@ final class WindowedTable {
         if (isCaching && isOldValueSent && !isOnClose) {
             store.keepCommittedValues();
         }
-        // Expired windows are kept until a restart, so results would depend on restarts.
-        this.mayKeepExpired = changes.requirements().allowsCache(context) && spec.isCached() && !store.hasClock();
+        // Expired sessions would be merged until the next restart. Expired windows only help a lagging stream of a cogroup.
+        boolean isExact = store.hasClock() && store.spec().shape().kind() == StoreShape.Kind.SESSION;
+        this.mayKeepExpired = changes.requirements().hasCache(context) && spec.isCached() && !isExact;
         if (!isOnClose) {
             keepExpired();
         }

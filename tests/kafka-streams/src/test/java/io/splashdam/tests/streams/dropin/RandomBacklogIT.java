@@ -201,6 +201,9 @@ class RandomBacklogIT {
         Path directory = state.resolve(seed + "-" + mode);
         Map<String, String> settings = new HashMap<>(settings(mode, seed));
         settings.put("state.dir", directory.toString());
+        if (mode != Mode.APACHE && differsOnPurpose(backlog, settings.get("exchange"))) {
+            settings.put("processing.order", "arrival");
+        }
         boolean isInterrupted = mode == Mode.CHANGED || mode == Mode.RESTARTED;
         List<Backlog.Entry> first = isInterrupted ? backlog.firstHalf() : backlog.input();
         try (BacklogBroker broker = new BacklogBroker(backlog, first, seed % 2 == 0 ? 10 : 5000)) {
@@ -242,6 +245,12 @@ class RandomBacklogIT {
         } finally {
             Utils.delete(directory.toFile());
         }
+    }
+
+    /** Tests for the differences of {@code processing.order=time} that docs/compatibility.md lists. */
+    private static boolean differsOnPurpose(Backlog backlog, String exchange) {
+        String inMemory = "local".equals(exchange) ? "|-repartition|-subscription-" : "";
+        return backlog.toString().matches("(?si).*(OUTERSHARED|shared-join|session" + inMemory + ").*");
     }
 
     /** Chooses settings that must not change a result. */
