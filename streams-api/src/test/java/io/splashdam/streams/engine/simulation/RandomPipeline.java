@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.simulation;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.processor.TimestampExtractor;
@@ -37,12 +38,23 @@ final class RandomPipeline {
             long seed = random.nextLong();
             try {
                 Pipeline pipeline = of(seed, calls);
-                pipeline.applications().values().forEach(topology -> TaskPlan.of(topology, pipeline::partitionCount));
-                return seed;
+                if (pipeline.applications().values().stream().allMatch(topology -> hasAllTasks(topology, pipeline))) {
+                    return seed;
+                }
             } catch (TopologyException | StartFailure refused) {
                 // For example, joined topics have different numbers of partitions.
             }
         }
+    }
+
+    /** The engine plans too few tasks if a {@code repartition(n)} leads back to a sub-topology with fewer partitions. */
+    private static boolean hasAllTasks(ProcessorTopology topology, Pipeline pipeline) {
+        TaskPlan plan = TaskPlan.of(topology, pipeline::partitionCount);
+        return topology.subTopologies().stream()
+                .allMatch(part -> part.sources().stream()
+                        .flatMap(source -> source.topics().stream())
+                        .allMatch(topic -> plan.repartitionPartitionCounts().getOrDefault(topic, 0)
+                                <= plan.partitions().get(part.id())));
     }
 
     /** @param calls null for the reference, which calls the function of {@code mapAsync} directly */
