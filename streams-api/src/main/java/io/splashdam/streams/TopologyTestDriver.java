@@ -1,7 +1,5 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.topology.Upstream;
-import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
@@ -26,11 +24,13 @@ import io.splashdam.streams.engine.testing.PatternSources;
 import io.splashdam.streams.engine.testing.StoredRecord;
 import io.splashdam.streams.engine.testing.TemporaryStores;
 import io.splashdam.streams.engine.testing.UnprocessedRecords;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
@@ -251,7 +251,8 @@ public class TopologyTestDriver implements Closeable {
         topology = FoundSources.of(topology, config.applicationId(), defaultExtractor, log::topics);
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, config.exchange());
         // A driver has one order anyway, but only a plan lets time wait for delays and retries.
-        if (config.exchange() == Exchange.LOCAL && !new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()) {
+        if (config.exchange() == Exchange.LOCAL
+                && !new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()) {
             taskPlan = taskPlan.withOrder(OrderPlan.alone(config.applicationId(), true, topology), log::partitionCount);
         }
         for (List<SubTopology> group : taskPlan.groups()) {

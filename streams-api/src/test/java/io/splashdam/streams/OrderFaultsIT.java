@@ -119,9 +119,9 @@ class OrderFaultsIT {
         rig.lines.writeByKey("in", "k", "a", 10);
         KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
-                builder -> observe(builder.stream(
-                                "in", Consumed.<String, String>as("in").withWatermarks(Watermarks.ascending()))
-                        .repartition()),
+                builder -> observe(
+                        builder.stream("in", Consumed.<String, String>as("in").withWatermarks(Watermarks.ascending()))
+                                .repartition()),
                 "exchange",
                 "packed");
         Rig.catchUp(app);

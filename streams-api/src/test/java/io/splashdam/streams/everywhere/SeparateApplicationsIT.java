@@ -1,6 +1,5 @@
 package io.splashdam.streams.everywhere;
 
-import org.junit.jupiter.api.Tag;
 import static io.splashdam.streams.everywhere.Shop.ORDER;
 import static io.splashdam.streams.everywhere.Shop.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,6 +55,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;

@@ -222,7 +222,9 @@ final class TopicWatch implements AutoCloseable {
                 all.put(
                         new OrderPlan.Application(
                                 settings.applicationId(),
-                                FoundSources.soFar(other.topology(), settings, logClient::topics), other.context().isKnownToBeLocal()), settings);
+                                FoundSources.soFar(other.topology(), settings, logClient::topics),
+                                other.context().isKnownToBeLocal()),
+                        settings);
             }
         }
         return all;

@@ -48,7 +48,7 @@ record Outline(String id, StoreDefinition recorded) {
             fields.put(number + ".extracted", text(extracting.flatMap(source -> source.topics().stream())));
             fields.put(number + ".outputs", text(outputs));
             fields.put(number + ".tasks", count.toString());
- fields.put("local", String.valueOf(order.part(number).application().isLocal()));
+            fields.put("local", String.valueOf(order.part(number).application().isLocal()));
             fields.put(number + ".timed", String.valueOf(order.limitsTime(order.part(number))));
         });
         Stream<String> writers = order.mergedTopics().stream()
@@ -111,7 +111,11 @@ record Outline(String id, StoreDefinition recorded) {
             parts.add(new SubTopology(Integer.parseInt(part), nodes, List.of()));
             taskCounts.put(Integer.valueOf(part), Integer.valueOf(recorded.get(part + ".tasks")));
         }
-        return new Application(id, ProcessorTopology.outline(parts, list("repartitions")), Boolean.parseBoolean(recorded.get("local")), taskCounts);
+        return new Application(
+                id,
+                ProcessorTopology.outline(parts, list("repartitions")),
+                Boolean.parseBoolean(recorded.get("local")),
+                taskCounts);
     }
 
     /** Returns an application that stands for unknown readers of some topics, and observes their order. */

@@ -111,7 +111,8 @@ public final class LateRecords {
         }
         // The partition from which the record came before the repartitioning is unknown.
         return read != null && read.topic().endsWith("-repartition")
-                ? window + time + ". It has passed a repartition topic, which keeps the order of time only with exchange=packed"
+                ? window + time
+                        + ". It has passed a repartition topic, which keeps the order of time only with exchange=packed"
                         + " and processing.order=time. If a producer lags, use Consumed.withWatermarks too"
                 : window + time;
     }

@@ -108,8 +108,8 @@ final class InputQueue {
         Lane lane = new Lane(this, writer, input, rule, packed);
         lane.startAt(new MergeState.Progress(
                 Math.max(firstRow, Origin.offsetOfRow(lanes.seenOffset(), 0)), TaskProgress.NONE));
- unstamped = writer == PositionHeader.NO_WRITER ? lane : unstamped;
- return lane;
+        unstamped = writer == PositionHeader.NO_WRITER ? lane : unstamped;
+        return lane;
     }
 
     TopicPartition partition() {

@@ -516,8 +516,7 @@ public final class TaskBuilder {
         public boolean isCaching() {
             return environment.isCaching()
                     // Event time would overtake changes that are held back until the commit.
-                    && !taskProgress.usesWatermarks()
-                    ;
+                    && !taskProgress.usesWatermarks();
         }
 
         @Override

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.time;
 
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +97,10 @@ public final class Merge<I extends Merge.Input> {
 
     /** Lets the caller take the record of an input out of turn, instead of that of {@link #first}. The input must have one. */
     public void prefer(I input) {
-        Entry<I> preferred = ready.stream().filter(each -> each.input.equals(input)).findAny().orElseThrow();
+        Entry<I> preferred = ready.stream()
+                .filter(each -> each.input.equals(input))
+                .findAny()
+                .orElseThrow();
         ready.remove(preferred);
         ready.add(Objects.requireNonNull(current));
         current = preferred;

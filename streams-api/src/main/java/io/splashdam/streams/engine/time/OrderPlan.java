@@ -45,7 +45,8 @@ public final class OrderPlan {
      * @param isLocal true if it is known to have {@code exchange=local}
      * @param taskCounts by sub-topology; empty if they follow from the topology
      */
-    public record Application(String id, ProcessorTopology topology, boolean isLocal, Map<Integer, Integer> taskCounts) {
+    public record Application(
+            String id, ProcessorTopology topology, boolean isLocal, Map<Integer, Integer> taskCounts) {
         public Application(String id, ProcessorTopology topology, boolean isLocal) {
             this(id, topology, isLocal, Map.of());
         }

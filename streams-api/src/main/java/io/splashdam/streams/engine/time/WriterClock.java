@@ -48,7 +48,7 @@ public final class WriterClock implements WatermarkInput {
             return promise;
         }
         promisedTimeMs = promise.position().timeMs();
- WriterTime promised = promise.time();
+        WriterTime promised = promise.time();
         // A promise may have been made before the last record was written.
         boolean isNewer = promise.frontier(round).compareTo(record.position()) >= 0;
         set(

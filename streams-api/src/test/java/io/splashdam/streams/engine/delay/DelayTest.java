@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.delay;
 
-import io.splashdam.streams.kstream.TimeWindows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.streams.StreamsBuilder;
@@ -11,6 +10,7 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.test.TestRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +62,8 @@ class DelayTest {
 
     @Test
     void laterWindowsWaitForADelayedRecord() {
-        KStream<String, String> counts = in.delayUntil((key, value) -> key.equals("held") ? Instant.ofEpochMilli(101_000) : null)
+        KStream<String, String> counts = in.delayUntil(
+                        (key, value) -> key.equals("held") ? Instant.ofEpochMilli(101_000) : null)
                 .groupByKey()
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
                 .count()
@@ -75,7 +76,8 @@ class DelayTest {
 
             driver.advanceWallClockTime(Duration.ofSeconds(1));
 
-            assertThat(driver.createOutputTopic("out", STRING, STRING).readKeyValuesToMap()).containsOnlyKeys("held", "later");
+            assertThat(driver.createOutputTopic("out", STRING, STRING).readKeyValuesToMap())
+                    .containsOnlyKeys("held", "later");
         }
     }
 

@@ -88,7 +88,8 @@ final class WindowedTable {
         if (isCaching && isOldValueSent && !isOnClose) {
             store.keepCommittedValues();
         }
-        // Expired sessions would be merged until the next restart. Expired windows only help a lagging stream of a cogroup.
+        // Expired sessions would be merged until the next restart. Expired windows only help a lagging stream of a
+        // cogroup.
         boolean isExact = store.hasClock() && store.spec().shape().kind() == StoreShape.Kind.SESSION;
         this.mayKeepExpired = changes.requirements().hasCache(context) && spec.isCached() && !isExact;
         if (!isOnClose) {
