@@ -31,7 +31,6 @@ import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.Upstream;
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
 import io.splashdam.streams.processor.StateStore;
@@ -220,8 +219,7 @@ public class TopologyTestDriver implements Closeable {
             EngineConfig config,
             @Nullable TimestampExtractor defaultExtractor,
             long initialMs) {
-        boolean isOneTask = Profile.isKafkaStreams()
-                && WatermarkedSubTopologies.of(topology).isEmpty();
+        boolean isOneTask = Profile.isKafkaStreams() && !topology.hasWatermarks();
         ProcessorTopology formatted =
                 TableFormats.apply(topology, config.serdes().appConfigs());
         this.topology = isOneTask ? patterns.replacePatterns(formatted.merged()) : formatted;

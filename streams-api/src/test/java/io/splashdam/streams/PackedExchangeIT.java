@@ -340,7 +340,7 @@ class PackedExchangeIT {
                     times(builder, Watermarks.ascending()).selectKey((key, time) -> time);
             counts(times.repartition().merge(other.apply(times)), 10).to("out");
         };
-        assertThatThrownBy(() -> rig.start(Mode.MEMBER, merged.apply(same -> same)))
+        assertThatThrownBy(() -> rig.start(Mode.MEMBER, merged.apply(same -> same), "exchange", "packed"))
                 .hasMessageContainingAll("leads back", "repartition()");
         rig.lines.write("times", 0, "1", "10");
         rig.lines.write("times", 1, "2", "10");

@@ -14,11 +14,13 @@ import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.everywhere.Shop.Order;
 import io.splashdam.streams.everywhere.Shop.Payment;
 import io.splashdam.streams.everywhere.Shop.Price;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.JoinWindows;
@@ -39,6 +41,7 @@ import io.splashdam.streams.processor.api.Processor;
 import io.splashdam.streams.processor.api.ProcessorContext;
 import io.splashdam.streams.processor.api.Record;
 import io.splashdam.streams.state.Stores;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,6 +140,67 @@ class SameResultsIT {
         run(priced(byProduct(AS_ORDERS), builder.table("prices", AS_PRICES), null));
 
         expect(Shop.pricesOf(ORDERS), ALL);
+    }
+
+    @Test
+    void orderGetsThePriceOfItsTimeThroughAForeignKey() throws Exception {
+        List<String> products = PRICES.stream().map(Price::product).distinct().toList();
+        shop.write(id + "-articles", Shop.PARTITIONS, products, TEXT, product -> "a" + product, product -> 1);
+        KTable<String, Price> articles = builder.table(id + "-articles", Consumed.with(TEXT, TEXT))
+                .join(
+                        builder.table("prices", AS_PRICES),
+                        product -> product,
+                        (product, price) -> price,
+                        Materialized.with(TEXT, PRICE));
+
+        run(priced(byProduct(AS_ORDERS).selectKey((product, order) -> "a" + product), articles, null));
+
+        expect(Shop.pricesOf(ORDERS), ALL);
+    }
+
+    @Test
+    void orderMeetsTheCountOfTheOrdersBeforeIt() throws Exception {
+        KStream<String, Order> orders = byProduct(AS_ORDERS).repartition(Repartitioned.with(TEXT, ORDER));
+        KTable<String, Long> counts = orders.groupBy((key, order) -> order.product(), Grouped.with(TEXT, ORDER))
+                .count();
+        Map<String, Long> seen = new HashMap<>();
+        Map<String, Long> expected = new HashMap<>();
+        ORDERS.forEach(order -> expected.put(order.id(), seen.merge(order.product(), 1L, Long::sum) - 1));
+
+        run(orders.leftJoin(counts, (order, count) -> KeyValue.pair(order.id(), count == null ? 0 : count))
+                .map((product, counted) -> counted));
+
+        expect(expected, ALL);
+    }
+
+    @Test
+    void tasksReleaseTheirLastWindowsOneAfterTheOther() throws Exception {
+        // Neither the last records of the tasks nor their instances have the order of the partitions.
+        run(builder.stream("payments", Consumed.with(TEXT, PAYMENT))
+                .groupBy((key, payment) -> payment.customer(), Grouped.with(TEXT, PAYMENT))
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(10_000)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .count()
+                .toStream()
+                .map((window, count) -> KeyValue.pair("all", partitionOf(window.key())))
+                .repartition(Repartitioned.with(TEXT, TEXT)));
+        endInput();
+
+        expect(
+                Map.of(
+                        "all",
+                        PAYMENTS.stream()
+                                .map(Payment::customer)
+                                .distinct()
+                                .map(SameResultsIT::partitionOf)
+                                .sorted()
+                                .collect(Collectors.joining(" "))),
+                ALL);
+    }
+
+    private static String partitionOf(String key) {
+        byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+        return String.valueOf(PartitionHash.partition(bytes, 0, bytes.length, Shop.PARTITIONS));
     }
 
     @Test
@@ -315,7 +379,7 @@ class SameResultsIT {
                 .map((product, priced) -> priced);
     }
 
-    /** Holds the instances until each of them has tasks, and then lets them catch up. */
+    /** Holds the instances until each of them has tasks or stands by, and then lets them catch up. */
     private void run(KStream<String, ?> results) throws InterruptedException {
         shop.splashdam.client().createTopic(id, 1, Map.of("retention.ms", "-1"));
         results.mapValues(value -> String.valueOf(value)).to(id, Produced.with(TEXT, TEXT));
@@ -339,8 +403,9 @@ class SameResultsIT {
 
     private static boolean hasTasks(KafkaStreams app) {
         return app.state() == KafkaStreams.State.RUNNING
-                && app.metadataForLocalThreads().stream()
-                        .anyMatch(thread -> !thread.activeTasks().isEmpty());
+                && (app.internals().started().activeServer() != null
+                        || app.metadataForLocalThreads().stream()
+                                .anyMatch(thread -> !thread.activeTasks().isEmpty()));
     }
 
     /** The instances wait for each other, so they are called in turns. */

@@ -60,7 +60,7 @@ public final class AppThreads {
     private Runnable endPresence = () -> {};
     private @Nullable StateDirectory directory;
     private @Nullable StoreFlushes storeFlushes;
-    private @Nullable EndOfInput endOfInput;
+    private volatile @Nullable EndOfInput endOfInput;
     private volatile @Nullable AppStores stores;
     private volatile @Nullable GlobalStores globals;
     private volatile @Nullable GlobalStreamThread globalStreamThread;
@@ -115,7 +115,7 @@ public final class AppThreads {
             StartChecks.createMissingTopics(topology, config, logClient);
         }
         topology = StartChecks.resolveTopics(topology, context, Map.of());
-        ChangeCheck changes = new ChangeCheck(topology, config, logClient);
+        ChangeCheck changes = context.changes(topology);
         changes.verify();
         context.chosenExchange().set(changes.exchange());
         boolean isInGroup = context.isInGroup(topology);
@@ -137,7 +137,7 @@ public final class AppThreads {
                 threads.add(sharing.thread(number, listener));
             }
         } else {
-            election = logClient.election(config.applicationId(), server);
+            election = topology.subTopologies().isEmpty() ? null : logClient.election(config.applicationId(), server);
             threads.addAll(new StandaloneThreads(watch, context, openStores, election).create(listener));
             usePlan(watch.plan());
         }
@@ -149,7 +149,7 @@ public final class AppThreads {
     /** Implements {@link Lifecycle#check}. Must be called after {@link #open}, instead of {@link #prepare}. */
     void check(Map<String, Integer> planned) {
         deleteOutdatedStores();
-        new ChangeCheck(StartChecks.resolveTopics(topology, context, planned), config, logClient).verify();
+        context.changes(StartChecks.resolveTopics(topology, context, planned)).verify();
     }
 
     /** Deletes stores that are from another log or older than a reset. Fails if a reset has not finished. */
@@ -175,6 +175,7 @@ public final class AppThreads {
     }
 
     private void usePlan(TopicWatch.Plan plan) {
+        endOfInput = null;
         topology = plan.topology();
         layout = plan.layout();
         taskPlan = plan.tasks();
@@ -206,11 +207,13 @@ public final class AppThreads {
 
     /** Implements {@link KafkaStreams#endInput}. Must be called by only one thread. */
     boolean endInput(Lifecycle app, Duration timeout) throws InterruptedException {
-        if (endOfInput == null) {
-            endOfInput = new EndOfInput(
+        EndOfInput end = endOfInput;
+        if (end == null) {
+            end = new EndOfInput(
                     app, planned().groups().stream().flatMap(List::stream).toList(), sink -> false);
+            endOfInput = end;
         }
-        return endOfInput.run(members == null ? null : layout, timeout);
+        return end.run(members == null ? null : layout, timeout);
     }
 
     /** Returns {@link Election#activeServer}, which is null without an election. Thread-safe. */
@@ -269,7 +272,10 @@ public final class AppThreads {
         return new Instances(
                 topology,
                 known,
-                sharing != null ? sharing.hosts() : List.of(new HostTasks(server, known.tasks(), Set.of())));
+                sharing != null
+                        ? sharing.hosts()
+                        : List.of(new HostTasks(
+                                Objects.requireNonNullElse(activeServer(), server), known.tasks(), Set.of())));
     }
 
     /** Returns the reports on the threads. Thread-safe. */
@@ -297,7 +303,7 @@ public final class AppThreads {
         return taskPlan != null;
     }
 
-    private TaskPlan planned() {
+    TaskPlan planned() {
         TaskPlan ready = taskPlan;
         if (ready == null) {
             throw new StreamsRebalancingException(

@@ -8,7 +8,6 @@ import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,7 +37,7 @@ public record CatchUp(Lifecycle app) {
         Set<String> between = topicsBetween(resolved);
         long rounds = hasLoop(resolved) ? Long.MAX_VALUE : between.size();
         // Watermarks pass a topic without records.
-        boolean hasWatermarks = !WatermarkedSubTopologies.of(resolved).isEmpty();
+        boolean hasWatermarks = resolved.hasWatermarks();
         EndOffsetCheck previous = null;
         for (long round = 0; round < rounds; round++) {
             EndOffsetCheck next = check(between);

@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Notifies the operators of an application that the input has ended, in topological order. Each operator receives all
  * upstream output before it is notified, so that no window closes before its last record. The instances of a group
- * therefore take each step together.
+ * therefore take each step together. If the order of the results can be observed, the tasks take a step one after the other.
  *
  * <p>Owned by the thread that ends the application.
  */
@@ -46,7 +47,7 @@ public final class EndOfInput {
      * @param number the place of the node in its sub-topology, from 1
      * @param isAwaited true if the node releases records by the wall clock, and windows must not close before that
      */
-    private record Step(int subTopology, String node, int number, boolean isAwaited) {
+    private record Step(Predicate<TaskId> tasks, String node, int number, boolean isAwaited) {
         boolean isBlocked(Engine engine) {
             return isAwaited && engine.holdsRecords(node);
         }
@@ -67,10 +68,20 @@ public final class EndOfInput {
             for (int i = 0; i < part.nodes().size(); i++) {
                 if (part.nodes().get(i) instanceof ProcessorNode node
                         && !node.stores().isEmpty()) {
-                    steps.add(new Step(part.id(), node.name(), i + 1, awaited.contains(node.name())));
+                    for (Predicate<TaskId> tasks : inTurns(part.id(), node.name())) {
+                        steps.add(new Step(tasks, node.name(), i + 1, awaited.contains(node.name())));
+                    }
                 }
             }
         }
+    }
+
+    private List<Predicate<TaskId>> inTurns(int subTopology, String node) {
+        return app.started().planned().order().endsTaskByTask(subTopology, node)
+                ? IntStream.range(0, app.started().partitionCount(subTopology))
+                        .mapToObj(partition -> Predicate.<TaskId>isEqual(new TaskId(subTopology, partition)))
+                        .toList()
+                : List.of(task -> task.subtopology() == subTopology);
     }
 
     /**
@@ -93,7 +104,7 @@ public final class EndOfInput {
             if (step.isAwaited()) {
                 awaitReleased(step);
             } else if (futures.isEmpty()) {
-                request(engine -> engine.endInput(step.subTopology(), step.node()));
+                request(engine -> engine.endInput(step.tasks(), step.node()));
             }
             if ((awaitThreads() || step.isAwaited()) && !catchUp()) {
                 return false;
@@ -129,7 +140,7 @@ public final class EndOfInput {
     private Optional<OpenStep> firstOpenStep(GroupLayout group) {
         EndMarks marks = new EndMarks(app.context().logClient(), app.context().applicationId(), group);
         return steps.stream()
-                .map(step -> new OpenStep(step, marks.before(step.subTopology(), step.number())))
+                .map(step -> new OpenStep(step, marks.before(step.tasks(), step.number())))
                 .filter(open -> !open.tasks().isEmpty())
                 .findFirst();
     }

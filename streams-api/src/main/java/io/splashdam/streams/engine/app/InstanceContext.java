@@ -3,6 +3,9 @@ package io.splashdam.streams.engine.app;
 import io.splashdam.state.CachePool;
 import io.splashdam.state.CacheSize;
 import io.splashdam.streams.KafkaClientSupplier;
+import io.splashdam.streams.engine.changes.ChangeCheck;
+import io.splashdam.streams.engine.changes.SeparateApplications;
+import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.kafka.KafkaClients;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.kafka.MetricsRegistry;
@@ -14,8 +17,10 @@ import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,8 +57,7 @@ public record InstanceContext(
         }
         ClientIds ids = ids(settings, settings.applicationId() + "-" + UUID.randomUUID());
         KafkaClients clients = new KafkaClients(supplier != null ? supplier : settings.clientSupplier(), ids);
-        LogClient cluster =
-                KafkaCluster.at(settings.bootstrapServers(), Map.of(), clients).withSettings(settings.given());
+        LogClient cluster = configured(KafkaCluster.at(settings.bootstrapServers(), Map.of(), clients), settings);
         settings.logWarnings(cluster, supplier == null);
         return new InstanceContext(
                 settings,
@@ -75,7 +79,7 @@ public record InstanceContext(
                 || settings.given().containsKey("metric.reporters");
         return new InstanceContext(
                 settings,
-                logClient.withSettings(settings.given()),
+                configured(logClient, settings),
                 new KafkaClients(),
                 ids,
                 metrics(settings, ids, hasMetrics),
@@ -83,6 +87,14 @@ public record InstanceContext(
                 false,
                 new AtomicReference<>(),
                 new AtomicReference<>(List.of()));
+    }
+
+    /** If the start chooses {@code exchange=local}, further instances stand by instead of replacing the first one. */
+    private static LogClient configured(LogClient logClient, AppSettings settings) {
+        LogClient own = logClient.withSettings(settings.given());
+        return settings.exchange().isPresent()
+                ? own
+                : own.withElections(StoreDefinitions.topic(settings.applicationId()));
     }
 
     private static ClientIds ids(AppSettings settings, String byDefault) {
@@ -106,6 +118,39 @@ public record InstanceContext(
     boolean isKnownToBeLocal() {
         return exchange() == Exchange.LOCAL
                 && (chosenExchange.get() != null || settings.exchange().isPresent());
+    }
+
+    /** Returns the applications of the pipeline that keep the order, or none if this application does not keep it. */
+    Map<OrderPlan.Application, AppSettings> members(ProcessorTopology topology, Exchange exchange) {
+        Map<OrderPlan.Application, AppSettings> all = new HashMap<>();
+        if (!settings.keepsOrder(exchange, topology)) {
+            return all;
+        }
+        all.put(new OrderPlan.Application(settings.applicationId(), topology, exchange == Exchange.LOCAL), settings);
+        for (Lifecycle other : Objects.requireNonNull(pipeline.get())) {
+            AppSettings others = other.context().settings();
+            if (others.keepsOrder(other.context().exchange(), other.topology())) {
+                all.put(
+                        new OrderPlan.Application(
+                                others.applicationId(),
+                                FoundSources.soFar(other.topology(), others, logClient::topics),
+                                other.context().isKnownToBeLocal()),
+                        others);
+            }
+        }
+        return all;
+    }
+
+    /** Compares a topology with the log, and chooses its exchange. */
+    ChangeCheck changes(ProcessorTopology topology) {
+        return new ChangeCheck(
+                topology,
+                settings,
+                logClient,
+                exchange -> new OrderPlan(
+                        applicationId(),
+                        exchange == Exchange.LOCAL,
+                        SeparateApplications.withReaders(members(topology, exchange))));
     }
 
     /** A topology that has only global stores needs neither a group nor stream threads. */

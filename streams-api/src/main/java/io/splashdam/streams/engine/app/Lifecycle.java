@@ -4,7 +4,6 @@ import io.splashdam.broker.console.PushedReports;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
-import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.metrics.ThreadState;
@@ -149,9 +148,7 @@ public final class Lifecycle {
      * @param planned as in {@link #check}
      */
     public StatePlan plan(Map<String, Integer> planned) {
-
-        return new ChangeCheck(
-                        StartChecks.resolveTopics(topology, context, planned), context.settings(), context.logClient())
+        return context.changes(StartChecks.resolveTopics(topology, context, planned))
                 .plan();
     }
 

@@ -12,7 +12,6 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,8 +43,7 @@ public final class StartChecks {
             ProcessorTopology declared, InstanceContext context, Map<String, Integer> planned) {
         AppSettings config = context.settings();
         LogClient logClient = context.logClient();
-        if (config.guarantee() != ProcessingGuarantee.EXACTLY_ONCE
-                && !WatermarkedSubTopologies.of(declared).isEmpty()) {
+        if (config.guarantee() != ProcessingGuarantee.EXACTLY_ONCE && declared.hasWatermarks()) {
             throw new StartFailure(
                     "With processing.guarantee=at_least_once, a crash can keep a watermark without the records before it, which"
                             + " are then lost as late; set exactly_once_v2, or remove Consumed.withWatermarks");

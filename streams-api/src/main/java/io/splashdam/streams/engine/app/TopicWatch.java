@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.changes.SeparateApplications;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.GroupLayout;
@@ -38,6 +39,7 @@ final class TopicWatch implements AutoCloseable {
     /** The time between two checks while a topic is missing, and the shortest time between two requested checks. */
     private static final long SHORT_INTERVAL_MS = 500;
 
+    private final InstanceContext context;
     private final AppSettings config;
     private final LogClient logClient;
     private final Exchange exchange;
@@ -68,6 +70,7 @@ final class TopicWatch implements AutoCloseable {
             InstanceContext context,
             SeparateApplications separate,
             Consumer<Plan> onChange) {
+        this.context = context;
         this.config = context.settings();
         this.logClient = context.logClient();
         this.exchange = context.exchange();
@@ -77,16 +80,13 @@ final class TopicWatch implements AutoCloseable {
         this.intervalMs = config.topicCheckIntervalMs();
         this.onChange = onChange;
         this.firstPartitions = partitions(topology, topology.subTopologies());
-        separate.read(members(topology));
+        separate.read(context.members(topology, exchange));
         this.plan = plan(topology, firstPartitions);
         separate.record(plan.tasks(), clock.millis());
         plan.tasks()
                 .order()
-                .gaps()
-                .forEach(gap -> log.warn(
-                        "Application {}: results can depend on which partition or instance is faster, because {} (docs/time.md)",
-                        config.applicationId(),
-                        gap));
+                .warnings()
+                .forEach(warning -> log.warn("Application {}: {} (docs/time.md)", config.applicationId(), warning));
         this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");
         thread.setDaemon(true);
     }
@@ -152,7 +152,7 @@ final class TopicWatch implements AutoCloseable {
             globalPartitions = partitions(plan.topology(), plan.topology().globals());
             ProcessorTopology topology = FoundSources.soFar(plan.topology(), config, logClient::topics);
             Map<String, Integer> partitions = partitions(topology, topology.subTopologies());
-            separate.read(members(topology));
+            separate.read(context.members(topology, exchange));
             if (!partitions.equals(plan.sourcePartitions()) || hasOtherWriters()) {
                 Plan next = plan(topology, partitions);
                 expectSameOwners(next);
@@ -193,6 +193,7 @@ final class TopicWatch implements AutoCloseable {
         TaskPlan tasks = TaskPlan.of(topology, count, exchange)
                 .withAddedPartitions(added(sourcePartitions))
                 .withOrder(order(topology), count);
+        ChangeCheck.expectOrder(config, tasks.order());
         createRepartitionTopics(tasks);
         tasks.repartitionPartitionCounts()
                 .forEach((name, planned) -> partitions.put(Exchange.physical(config.applicationId(), name), planned));
@@ -205,29 +206,8 @@ final class TopicWatch implements AutoCloseable {
                 ? new OrderPlan(
                         config.applicationId(),
                         exchange == Exchange.LOCAL,
-                        separate.with(members(topology).keySet()))
+                        separate.with(context.members(topology, exchange)))
                 : OrderPlan.ARRIVAL;
-    }
-
-    /** Returns the applications of the pipeline that keep the order, or none if this application does not keep it. */
-    private Map<OrderPlan.Application, AppSettings> members(ProcessorTopology topology) {
-        Map<OrderPlan.Application, AppSettings> all = new HashMap<>();
-        if (!config.keepsOrder(exchange, topology)) {
-            return all;
-        }
-        all.put(new OrderPlan.Application(config.applicationId(), topology, exchange == Exchange.LOCAL), config);
-        for (Lifecycle other : pipeline) {
-            AppSettings settings = other.context().settings();
-            if (settings.keepsOrder(other.context().exchange(), other.topology())) {
-                all.put(
-                        new OrderPlan.Application(
-                                settings.applicationId(),
-                                FoundSources.soFar(other.topology(), settings, logClient::topics),
-                                other.context().isKnownToBeLocal()),
-                        settings);
-            }
-        }
-        return all;
     }
 
     /** Returns true if an upstream application has changed, or now has more tasks before this one. */

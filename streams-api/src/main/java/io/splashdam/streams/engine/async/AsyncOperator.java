@@ -42,6 +42,7 @@ public final class AsyncOperator implements DeferringOperator {
     private final @Nullable Codec<?> keySerde;
     private final CallOrder<Call> order;
     private final CompletionQueue completions;
+    private final boolean isBlocking;
 
     /** Null if no later operator needs the results in the order of their records. */
     private final Sequencer.@Nullable Gate gate;
@@ -67,6 +68,7 @@ public final class AsyncOperator implements DeferringOperator {
         this.order = new CallOrder<>(config.order(), config.maxInFlight());
         this.completions = new CompletionQueue(thread);
         this.gate = context.gateBehind();
+        this.isBlocking = context.areCallsBlocking();
     }
 
     /**
@@ -95,6 +97,13 @@ public final class AsyncOperator implements DeferringOperator {
         call.ticket = gate == null ? null : gate.reserve();
         call.at(order.add(call, identity(in, call)));
         begin();
+        if (isBlocking) {
+            while (!forwardReady()) {
+                thread.await(nextDueMs());
+            }
+            // The wait may have consumed the wake-up of another operator.
+            thread.wakeup();
+        }
     }
 
     private @Nullable Object identity(Row in, Call call) {

@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
@@ -28,6 +30,7 @@ public final class ChangeCheck {
     private final LogClient logClient;
 
     private final StateNames names;
+    private final Function<Exchange, OrderPlan> orderWith;
 
     private ExchangeCheck exchange;
     private DeclaredState declared;
@@ -39,8 +42,14 @@ public final class ChangeCheck {
      * Compares a topology with the log, and changes nothing.
      *
      * @param topology with the topics of its patterns, and with {@code state.names} applied
+     * @param orderWith returns the order that the application would have in its pipeline
      */
-    public ChangeCheck(ProcessorTopology topology, AppSettings settings, LogClient logClient) {
+    public ChangeCheck(
+            ProcessorTopology topology,
+            AppSettings settings,
+            LogClient logClient,
+            Function<Exchange, OrderPlan> orderWith) {
+        this.orderWith = orderWith;
         this.applicationId = settings.applicationId();
         this.settings = settings;
         this.logClient = logClient;
@@ -63,7 +72,8 @@ public final class ChangeCheck {
         StoreDefinition recorded =
                 Objects.requireNonNullElse(definitions.remove(StoreDefinitions.EXCHANGE), StoreDefinition.UNKNOWN);
         outline = Objects.requireNonNullElse(definitions.remove(StoreDefinitions.OUTLINE), StoreDefinition.UNKNOWN);
-        exchange = new ExchangeCheck(topology, settings, logClient, topics, recorded);
+        exchange = new ExchangeCheck(topology, settings, logClient, topics, recorded, orderWith);
+        expectOrder(settings, orderWith.apply(exchange.exchange()));
         declared = DeclaredState.of(topology, settings, exchange.exchange());
         stored = topics.isEmpty()
                 ? new StoredState(definitions, Set.of(), Set.of(), any -> false, any -> false, any -> false)
@@ -74,6 +84,20 @@ public final class ChangeCheck {
                 new Comparison(declared, stored, names),
                 exchange.change(),
                 settings.list(StatePlan.ACCEPT));
+    }
+
+    /**
+     * Checks that each operator gets the order that it needs, unless the application has given it up.
+     *
+     * @throws StartFailure if not
+     */
+    public static void expectOrder(AppSettings settings, OrderPlan order) {
+        if (!order.gaps().isEmpty() && settings.text("processing.order").equals("time")) {
+            throw new StartFailure("The results of application " + settings.applicationId()
+                    + " would depend on which task is faster, because "
+                    + order.gaps().first()
+                    + ". To accept such results, as Kafka Streams does, set processing.order=arrival");
+        }
     }
 
     /** An application that would use another exchange may go on without them: it never reads a block as a record. */
@@ -138,8 +162,8 @@ public final class ChangeCheck {
         warnOfTwins();
         if (exchange() == Exchange.LOCAL && settings.exchange(logClient) != Exchange.LOCAL) {
             log.warn(
-                    "Application {} runs on one instance only, with exchange=local, because it has done so before, or because a join or window"
-                            + " is behind a repartitioning that would lose the order of time. To share its tasks, set exchange=packed",
+                    "Application {} has one active instance, with exchange=local, because it has run so before, or because records"
+                            + " lead back to their tasks, as in a foreign-key join. docs/scaling.md explains how to share its tasks",
                     applicationId);
         }
         // Programs for Kafka Streams have never had this order, and processing.order=arrival gives it up.

@@ -12,12 +12,12 @@ import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.Upstream;
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,8 @@ final class ExchangeCheck {
             AppSettings settings,
             LogClient logClient,
             Set<String> topics,
-            StoreDefinition recorded) {
+            StoreDefinition recorded,
+            Function<Exchange, OrderPlan> orderWith) {
         this.topology = topology;
         this.applicationId = settings.applicationId();
         this.settings = settings;
@@ -61,7 +62,7 @@ final class ExchangeCheck {
         String name = recorded.get(StoreDefinition.EXCHANGE);
         // Kafka Streams records nothing.
         this.before = !name.isEmpty() ? Exchange.of(name) : existing.isEmpty() ? null : Exchange.TOPIC;
-        this.exchange = settings.exchange().orElseGet(() -> before != null ? before : ofNewApplication(settings));
+        this.exchange = settings.exchange().orElseGet(() -> before != null ? before : ofNewApplication(orderWith));
         expectSupported(settings);
         this.problem = findProblem();
     }
@@ -70,27 +71,25 @@ final class ExchangeCheck {
         return topology.repartitions().stream().map(Repartition::topic);
     }
 
-    /** A program that moves from a single node to a cluster must keep its results. */
-    private Exchange ofNewApplication(AppSettings settings) {
+    /** Returns the default of the log, unless only another exchange keeps the order. */
+    private Exchange ofNewApplication(Function<Exchange, OrderPlan> orderWith) {
         Exchange byDefault = logClient.defaultExchange();
-        if (byDefault == Exchange.LOCAL && ordersMoreThanLocal()) {
-            return Exchange.PACKED;
+        if (topology.repartitions().isEmpty()) {
+            return byDefault;
         }
-        boolean needsOrder = byDefault.hasTopics()
-                && logClient.host() != null
-                && (stores(settings).anyMatch(store -> !store.unordered().isEmpty())
-                        || !unorderedJoins(Exchange.PACKED).isEmpty());
-        return needsOrder ? Exchange.LOCAL : byDefault;
-    }
-
-    /** Tasks that exchange records in memory cannot wait for an own topic between them. */
-    private boolean ordersMoreThanLocal() {
-        return !topology.repartitions().isEmpty()
-                && settings.keepsOrder(Exchange.PACKED, topology)
-                && !OrderPlan.alone(applicationId, true, topology)
-                        .mergedTopics()
-                        .containsAll(
-                                OrderPlan.alone(applicationId, false, topology).mergedTopics());
+        if (byDefault == Exchange.TOPIC
+                && settings.text("processing.order").equals("time")
+                && orderWith.apply(Exchange.PACKED).isOrdered()) {
+            throw new StartFailure("Application " + applicationId
+                    + " has processing.order=time, but would get exchange=topic, with which a backlog can make"
+                    + " records late. That is the default with interceptors, a client supplier or partitioner.class, and in the jar that replaces Kafka Streams."
+                    + " Set exchange=packed, whose clients see blocks of records, or processing.order=arrival");
+        }
+        // If neither keeps it, the refusal of the local exchange names a topic that the user can replace.
+        return Stream.of(byDefault, Exchange.PACKED)
+                .filter(each -> orderWith.apply(each).gaps().isEmpty())
+                .findFirst()
+                .orElse(Exchange.LOCAL);
     }
 
     private Stream<DeclaredState.Store> stores(AppSettings settings) {
@@ -105,8 +104,8 @@ final class ExchangeCheck {
         if (topology.repartitions().isEmpty()) {
             return;
         }
-        Set<Integer> watermarked = WatermarkedSubTopologies.of(topology);
-        if (exchange == Exchange.TOPIC && !watermarked.isEmpty()) {
+
+        if (exchange == Exchange.TOPIC && topology.hasWatermarks()) {
             throw new StartFailure("With exchange=topic, watermarks do not pass the repartition topics "
                     + repartitions().toList() + "; set exchange=packed");
         }
@@ -115,13 +114,13 @@ final class ExchangeCheck {
                     "With exchange=packed, the producer's partitioner does not see repartitioned records; set"
                             + " exchange=topic, or replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner");
         }
-        if (watermarked.isEmpty()) {
+        if (!topology.hasWatermarks()) {
             return;
         }
         for (DeclaredState.Store store : stores(settings).toList()) {
             for (String topic : store.unordered()) {
                 boolean isHeld = overtakesHeldRecords(topic);
-                if (isWrittenBy(watermarked, topic) && (isHeld || exchange.hasTopics())) {
+                if (carriesWatermarks(topic) && (isHeld || exchange.hasTopics())) {
                     throw new StartFailure("Store " + store.label() + " gets records through " + topic
                             + ", which leads back to the tasks that it comes from, so that their watermark would overtake these records; "
                             + (isHeld
@@ -133,11 +132,9 @@ final class ExchangeCheck {
         }
     }
 
-    private boolean isWrittenBy(Set<Integer> parts, String topic) {
-        return topology.subTopologies().stream()
-                .filter(part -> parts.contains(part.id()))
-                .anyMatch(part ->
-                        part.sinks().stream().anyMatch(sink -> sink.topic().equals(topic)));
+    private boolean carriesWatermarks(String topic) {
+        OrderPlan plan = OrderPlan.alone(applicationId, false, topology);
+        return plan.before(topic).stream().anyMatch(part -> plan.watermarkBoundMs(part) >= 0);
     }
 
     /** The reader of a topic that leads back learns too late what is held before that topic. */

@@ -12,7 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Lets applications that are started separately keep one order, like those of a pipeline. A writer with
@@ -134,11 +134,19 @@ public final class SeparateApplications {
     }
 
     /** Returns the applications of a pipeline, and those before and behind it. */
-    public List<Application> with(Set<Application> pipeline) {
-        List<Application> all = new ArrayList<>(pipeline);
-        upstream.values().forEach(outline -> all.add(outline.application()));
-        if (!orderedTopics.isEmpty()) {
-            all.add(Outline.readerOf(orderedTopics));
+    public List<Application> with(Map<Application, AppSettings> pipeline) {
+        return Stream.concat(
+                        withReaders(pipeline).stream(),
+                        upstream.values().stream().map(Outline::application))
+                .toList();
+    }
+
+    /** Returns the applications of a pipeline, and one that stands for those behind it. */
+    public static List<Application> withReaders(Map<Application, AppSettings> pipeline) {
+        List<Application> all = new ArrayList<>(pipeline.keySet());
+        List<String> topics = entries(pipeline.values(), ORDERED);
+        if (!topics.isEmpty()) {
+            all.add(Outline.readerOf(topics));
         }
         return all;
     }

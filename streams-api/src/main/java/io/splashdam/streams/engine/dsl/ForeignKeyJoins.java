@@ -127,7 +127,7 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
         graph.add(new ProcessorNode(
                 answer,
                 List.of(receive),
-                SubscriptionJoin.of(join, foreign).withOrderUse(OrderUse.CONVERGES),
+                SubscriptionJoin.of(join, foreign).withOrderUse(OrderUse.LOOKS_UP),
                 foreign.stores()));
         graph.builder().join(answer, askingSource, right.node());
         graph.add(new ProcessorNode(
@@ -152,7 +152,7 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
                 named, "-subscription-response-resolver", "KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-RESOLVER-PROCESSOR-");
         TableView own = left.origin().view();
         graph.add(new ProcessorNode(
-                resolve, List.of(source), ResponseJoin.of(join, own).withOrderUse(OrderUse.CONVERGES), own.stores()));
+                resolve, List.of(source), ResponseJoin.of(join, own).withOrderUse(OrderUse.LOOKS_UP), own.stores()));
         graph.builder().join(resolve, source, left.node());
         String result = graph.name(named, "-result", OUTPUT);
         Serde<K> keys = materialized.keySerde() != null ? materialized.keySerde() : left.keySerde();

@@ -12,6 +12,7 @@ import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.ValueJoiner;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
@@ -86,10 +87,12 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
     }
 
     private void addSide(String name, String parent, TableView other, boolean isLeft, TableRequirements demand) {
+        boolean sharesStore = !Collections.disjoint(
+                left.origin().view().stores(), right.origin().view().stores());
         graph.add(new ProcessorNode(
                 name,
                 List.of(parent),
-                TableTableJoin.of(other, join, isLeft, demand).withOrderUse(OrderUse.CONVERGES),
+                TableTableJoin.of(other, join, isLeft, sharesStore, demand).withOrderUse(OrderUse.LOOKS_UP),
                 other.stores()));
     }
 

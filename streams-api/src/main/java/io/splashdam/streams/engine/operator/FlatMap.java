@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,8 @@ public final class FlatMap implements StatelessOperator {
                                             ? extends
                                                     Map.Entry<? extends @Nullable Object, ? extends @Nullable Object>>>
                     mapper) {
-        return context -> new FlatMap(context.output(), mapper);
+        OperatorFactory plain = context -> new FlatMap(context.output(), mapper);
+        return plain.withOrderUse(OrderUse.CHANGES_KEYS);
     }
 
     @Override

@@ -87,6 +87,9 @@ public interface OperatorContext {
     /** Returns the gate at which the results of the node's asynchronous calls wait for their turn, or null if they need not. */
     Sequencer.@Nullable Gate gateBehind();
 
+    /** Returns true if each asynchronous call of the node has to complete before the task continues. */
+    boolean areCallsBlocking();
+
     /**
      * Returns the handler for exceptions that the user's code throws while it processes a record other than the current
      * one. Null if such an exception stops the application.

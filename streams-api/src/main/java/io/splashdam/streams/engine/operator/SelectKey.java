@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,8 @@ public final class SelectKey implements StatelessOperator {
      * returns the new key.
      */
     public static OperatorFactory of(BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> selector) {
-        return context -> new SelectKey(context.output(), selector);
+        OperatorFactory plain = context -> new SelectKey(context.output(), selector);
+        return plain.withOrderUse(OrderUse.CHANGES_KEYS);
     }
 
     @Override

@@ -20,4 +20,7 @@ public interface TaskThread {
      * Wakes up the thread, so that it calls {@link DeferringOperator#forwardReady} soon. May be called by any thread.
      */
     void wakeup();
+
+    /** Blocks until {@link #wakeup} is called or {@link #nowMs} has reached a time. */
+    void await(long untilMs);
 }

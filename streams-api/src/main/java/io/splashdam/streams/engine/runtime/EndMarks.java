@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -34,10 +35,10 @@ public final class EndMarks {
         return metadata.emittedMs().getOrDefault(ENTRY, 0L);
     }
 
-    /** Returns the tasks of a sub-topology that have yet to notify the operator with this number. */
-    public Set<TaskId> before(int subTopology, int operator) {
+    /** Returns those of some tasks that have yet to notify the operator with this number. */
+    public Set<TaskId> before(Predicate<TaskId> tasks, int operator) {
         return layout.stateful().stream()
-                .filter(task -> task.subtopology() == subTopology)
+                .filter(tasks)
                 .filter(task ->
                         layout.inputs(task).stream().anyMatch(input -> marks.getOrDefault(input, 0L) < operator))
                 .collect(Collectors.toCollection(TreeSet::new));

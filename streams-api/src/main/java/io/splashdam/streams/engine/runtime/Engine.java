@@ -8,7 +8,6 @@ import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -80,8 +80,7 @@ public final class Engine implements AutoCloseable {
         this.logClient = logClient;
         this.transaction = transaction;
         this.stores = stores;
-        if (taskPlan.order().equals(OrderPlan.ARRIVAL)
-                && !WatermarkedSubTopologies.of(topology).isEmpty()) {
+        if (taskPlan.order().equals(OrderPlan.ARRIVAL) && topology.hasWatermarks()) {
             taskPlan = taskPlan.withOrder(
                     OrderPlan.alone(config.applicationId(), config.exchange() == Exchange.LOCAL, topology),
                     logClient::partitionCount);
@@ -297,14 +296,14 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Notifies an operator in all tasks that the input has ended, and commits the results.
+     * Notifies an operator in some tasks that the input has ended, and commits the results.
      *
      * @return true if anything has changed
      * @throws ProcessingFailure if the user's code throws an exception
      */
-    public boolean endInput(int subTopology, String node) {
+    public boolean endInput(Predicate<TaskId> isEnding, String node) {
         commitIfNeeded();
-        boolean hasChanged = taskRunner.endInput(task -> task.subtopology() == subTopology, node);
+        boolean hasChanged = taskRunner.endInput(isEnding, node);
         commitIfNeeded();
         return hasChanged;
     }

@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.time.CombinedWatermark;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.time.WatermarkInput;
 import io.splashdam.streams.engine.time.WriterTime;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -53,7 +54,7 @@ final class GroupClock {
         this.queues = queues;
         this.drainExchanges = drainExchanges;
         tasks.forEach((task, part) -> {
-            task.afterCalls(() -> advance(logicalTimeMs));
+            task.afterCalls(() -> advance(WatermarkInput.NONE));
             part.sinks().stream()
                     .filter(sink -> plan.hasPositions(sink.topic()))
                     .forEach(sink -> outputs.add(new Output(
@@ -113,6 +114,9 @@ final class GroupClock {
 
     /** Advances between records, but not past those that wait or are known to come. Returns true if records were forwarded. */
     boolean advance() {
+        if (!upstreamFirst.get(0).isIdle()) {
+            return advance(WatermarkInput.NONE);
+        }
         long upToMs = Long.MAX_VALUE;
         for (InputQueue queue : queues) {
             if (!queue.isEmpty()) {

@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
+import io.splashdam.streams.engine.time.ExtractedHold;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PartitionWatermark;
 import io.splashdam.streams.engine.time.PositionHeader;
@@ -39,11 +40,15 @@ final class InputQueue {
     /** The objects and arrays of a batch without records. Live input can have a batch for each record. */
     private static final long BATCH_BYTES = 400;
 
+    /** Earlier topologies have had other writers, but any producer can invent them too. */
+    private static final int MAX_UNKNOWN_WRITERS = 2_048;
+
     private final Task task;
     private final InputOrder order;
     private final Reading reading;
     private final Lanes lanes;
     private final WriterClocks writerClocks;
+    private final ExtractedHold extractedHold = new ExtractedHold();
 
     /** Null unless the partition is one of a source with watermarks. */
     private final @Nullable PartitionWatermark watermark;
@@ -100,6 +105,11 @@ final class InputQueue {
     }
 
     private Lane newLane(long writer) {
+        if (lanes.all().size() > order.writers().size() + MAX_UNKNOWN_WRITERS) {
+            throw new StartFailure(partition() + " has records of more than " + MAX_UNKNOWN_WRITERS
+                    + " unknown writers near offset " + lanes.seenOffset()
+                    + "; remove the header splashdam.position from copied records, or set processing.order=arrival");
+        }
         PositionRule rule = order.rule(writer, reading::isFuture);
         TaskInput input = lanes.all().isEmpty() || rule instanceof PositionRule.OfWriter
                 ? task.source(order.topic())
@@ -149,6 +159,13 @@ final class InputQueue {
 
     WriterClocks writerClocks() {
         return writerClocks;
+    }
+
+    /** Returns a time that is not after any record that the writers hold. */
+    long heldMs() {
+        return order.extractsTimestamps()
+                ? extractedHold.translate(writerClocks.heldMs(), partitionTimeMs)
+                : writerClocks.heldMs();
     }
 
     /** Returns the logical time up to which the empty queue gets no more records from the tasks that write it. */
@@ -367,7 +384,8 @@ final class InputQueue {
     }
 
     /** Called by a lane for its next record, which may have to wait. That of the only lane advances the watermark already. */
-    void onRead(long timestampMs) {
+    void onRead(long timestampMs, long logTimestampMs) {
+        extractedHold.onRead(logTimestampMs);
         if (!isSplit) {
             advanceWatermark(timestampMs);
         }
@@ -384,8 +402,9 @@ final class InputQueue {
     void onProcessed(long offset, long timestampMs) {
         if (timestampMs > partitionTimeMs && order.isOrdered() && reading.isFuture(timestampMs)) {
             reading.reportFuture(partition(), offset, timestampMs);
-        } else {
-            partitionTimeMs = Math.max(partitionTimeMs, timestampMs);
+        } else if (timestampMs >= partitionTimeMs) {
+            partitionTimeMs = timestampMs;
+            extractedHold.onAdvanced();
         }
         progress.add(offset, timestampMs);
     }

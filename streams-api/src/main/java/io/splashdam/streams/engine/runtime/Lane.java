@@ -227,13 +227,14 @@ final class Lane implements Merge.Input {
             index = Math.max(index, part.from());
             nextRow = part.row(index);
             if (index < part.to()) {
-                nextTimestampMs = sharesInput ? part.batch().records().timestampMs(index) : part.read(index);
+                long logTimestampMs = part.batch().records().timestampMs(index);
+                nextTimestampMs = sharesInput ? logTimestampMs : part.read(index);
                 round = part.batch().round();
                 rule.locate(part, index, nextTimestampMs, logicalTimeMs, stamp);
                 if (clock != null) {
                     clock.onRecord(round);
                 }
-                queue.onRead(nextTimestampMs);
+                queue.onRead(nextTimestampMs, logTimestampMs);
                 isRead = true;
                 return true;
             }

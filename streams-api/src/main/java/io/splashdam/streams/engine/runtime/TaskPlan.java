@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -110,7 +111,9 @@ public record TaskPlan(
             int tasks = part.sources().stream()
                     .flatMap(source -> source.topics().stream()
                             .map(topic -> topology.isRepartition(topic)
-                                    ? repartitionPartitionCounts.getOrDefault(topic, 0)
+                                    ? Objects.requireNonNullElse(
+                                            copartitioning.required(topic),
+                                            repartitionPartitionCounts.getOrDefault(topic, 0))
                                     : existing(topology.nodeLabel(source.name()), topic, partitionCount)))
                     .max(Integer::compare)
                     .orElse(0);

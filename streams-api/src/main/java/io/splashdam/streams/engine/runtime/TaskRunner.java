@@ -1,9 +1,13 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.streams.processor.TaskId;
@@ -29,6 +33,7 @@ final class TaskRunner {
 
     private final ProcessorTopology topology;
     private final EngineConfig config;
+    private final LogClient logClient;
     private final TaskWiring wiring;
     private final LocalPartitions localPartitions;
     private final Turn turn;
@@ -48,6 +53,7 @@ final class TaskRunner {
     TaskRunner(ProcessorTopology topology, EngineConfig config, LogClient logClient, TaskWiring wiring) {
         this.topology = topology;
         this.config = config;
+        this.logClient = logClient;
         this.wiring = wiring;
         this.localPartitions = wiring.localPartitions();
         this.turn = wiring.turn();
@@ -133,10 +139,14 @@ final class TaskRunner {
 
     private void renewOffsetsIfDue() {
         if (Math.abs(nowMs - renewedMs) >= RENEW_OFFSETS_MS && !wiring.order().equals(OrderPlan.ARRIVAL)) {
-            renewedMs = nowMs;
-            wiring.queues().forEach((partition, queue) -> flow.nextOffsets().put(partition, queue.position()));
-            hasUncommitted |= !flow.nextOffsets().isEmpty();
+            renewOffsets();
         }
+    }
+
+    private void renewOffsets() {
+        renewedMs = nowMs;
+        wiring.queues().forEach((partition, queue) -> flow.nextOffsets().put(partition, queue.position()));
+        hasUncommitted |= !flow.nextOffsets().isEmpty();
     }
 
     /** Sends the rows that have been collected for repartition topics. */
@@ -165,7 +175,7 @@ final class TaskRunner {
         boolean hasChanged = false;
         try {
             for (Task task : upstreamFirst) {
-                if (isEnding.test(task.id()) && task.endInput(node)) {
+                if (isEnding.test(task.id()) && endInput(task, node)) {
                     localPartitions.drain();
                     hasChanged = true;
                 }
@@ -175,6 +185,22 @@ final class TaskRunner {
         }
         hasUncommitted |= hasChanged;
         return hasChanged;
+    }
+
+    /** The end is like a source record behind all others. Its position is committed, so that the next task continues behind it. */
+    private boolean endInput(Task task, String node) {
+        if (wiring.order().endsTaskByTask(task.id().subtopology(), node)) {
+            Set<TopicPartition> inputs =
+                    logClient.committedOffsets(config.applicationId()).keySet();
+            task.begin(logClient.committedMetadata(config.applicationId(), inputs).values().stream()
+                    .map(text -> MergeState.decodeOfTask(
+                                    CommitMetadata.decode(text).order())
+                            .frontier())
+                    .reduce(task.frontier(), Position::max)
+                    .successor());
+            renewOffsets();
+        }
+        return task.endInput(node);
     }
 
     /** Notifies an operator in those of the tasks that have not done so, and sets their {@link EndMarks}. */

@@ -186,7 +186,7 @@ final class TaskWiring {
                         .anyMatch(writer ->
                                 order().watermarkBoundMs(writer.subTopology().id()) >= 0);
         if (queue.isSplit()) {
-            clock.addHold(source.name(), queue.writerClocks()::heldMs);
+            clock.addHold(source.name(), queue::heldMs);
         }
         if (hasWatermarks) {
             clock.addInput(queue.writerClocks());

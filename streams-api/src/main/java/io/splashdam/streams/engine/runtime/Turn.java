@@ -80,8 +80,8 @@ final class Turn implements TaskThread {
         signal.wakeup();
     }
 
-    /** Waits until {@link #wakeup} is called or the time is reached. */
-    void await(long untilMs) {
+    @Override
+    public void await(long untilMs) {
         signal.await(untilMs);
     }
 }

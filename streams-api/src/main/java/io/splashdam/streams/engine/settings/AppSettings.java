@@ -12,7 +12,6 @@ import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
-import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TimestampExtractor;
@@ -233,9 +232,10 @@ public final class AppSettings {
 
     /** Returns true if a topology runs with {@code processing.order=time}, which watermarks imply. */
     public boolean keepsOrder(Exchange exchange, ProcessorTopology topology) {
-        return !WatermarkedSubTopologies.of(topology).isEmpty()
+        return topology.hasWatermarks()
                 || (text("processing.order").equals("time")
-                        && exchange != Exchange.TOPIC
+                        && (exchange != Exchange.TOPIC
+                                || topology.repartitions().isEmpty())
                         && number("max.task.idle.ms") >= 0);
     }
 

@@ -29,6 +29,8 @@ public final class LocalPartition {
 
     private long pendingBytes;
     private @Nullable TaskInput reader;
+    private @Nullable ReturningRecords cycle;
+    private int delivered;
 
     LocalPartition(LocalPartitions all, int index, TopicPartition partition, boolean isDeliveredAtOnce) {
         this.isDeliveredAtOnce = isDeliveredAtOnce;
@@ -40,6 +42,10 @@ public final class LocalPartition {
     /** Sets the input of the task that reads this partition. Must be called before the first record is added. */
     public void setReader(TaskInput input) {
         reader = input;
+    }
+
+    void setCycle(ReturningRecords records) {
+        cycle = records;
     }
 
     void add(Row serialized) {
@@ -67,6 +73,10 @@ public final class LocalPartition {
             read[row] = readFrom;
         }
         readOffsets[row] = readOffset;
+        if (cycle != null) {
+            cycle.add(this);
+            return;
+        }
         if (isDeliveredAtOnce) {
             deliver();
             return;
@@ -84,18 +94,27 @@ public final class LocalPartition {
 
     /** Lets the reading task process the pending records. They never come back to this partition. */
     void deliver() {
+        while (pending.count() > 0) {
+            deliverNext();
+        }
+    }
+
+    /** Delivers the first pending record. */
+    void deliverNext() {
         TaskInput input = reader;
         if (input == null) {
             throw new IllegalStateException("Expected a task that reads " + partition + ", but there is none");
         }
+        int row = delivered++;
         try {
-            for (int row = 0; row < pending.count(); row++) {
-                input.read(pending, row, partition, read[row], readOffsets[row]);
-                input.process();
-            }
+            input.read(pending, row, partition, read[row], readOffsets[row]);
+            input.process();
         } finally {
-            pending.clear();
-            pendingBytes = 0;
+            if (delivered == pending.count()) {
+                pending.clear();
+                pendingBytes = 0;
+                delivered = 0;
+            }
         }
     }
 }

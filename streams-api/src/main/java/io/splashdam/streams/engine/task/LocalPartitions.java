@@ -1,11 +1,15 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.time.Sequencer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the in-memory partitions of a stream thread, and knows which of them have records. Owned by that thread. */
@@ -14,6 +18,7 @@ public final class LocalPartitions {
 
     private final Map<String, List<LocalPartition>> byTopic = new HashMap<>();
     private final List<LocalPartition> upstreamFirst = new ArrayList<>();
+    private final Map<Set<String>, ReturningRecords> cycles = new LinkedHashMap<>();
     private final BitSet filled = new BitSet();
     private int count;
     private long bytes;
@@ -37,6 +42,15 @@ public final class LocalPartitions {
     /** Returns the partitions of a topic, or null if it is a topic of the log. */
     public @Nullable List<LocalPartition> of(String topic) {
         return byTopic.get(topic);
+    }
+
+    /** Returns the queue of some topics that form a cycle, and creates it at the first call. */
+    ReturningRecords cycle(Set<String> topics, Sequencer.Gate gate) {
+        return cycles.computeIfAbsent(topics, any -> {
+            ReturningRecords cycle = new ReturningRecords(gate);
+            topics.forEach(topic -> Objects.requireNonNull(of(topic)).forEach(partition -> partition.setCycle(cycle)));
+            return cycle;
+        });
     }
 
     void onFilled(int index) {
@@ -64,12 +78,25 @@ public final class LocalPartitions {
      * @throws io.splashdam.streams.engine.operator.OperatorFailure if the user's code throws an exception
      */
     public void drain() {
-        // The search begins at 0 each time, because the responses of a foreign-key join flow back upstream.
-        for (int index = filled.nextSetBit(0); index >= 0; index = filled.nextSetBit(0)) {
-            filled.clear(index);
-            upstreamFirst.get(index).deliver();
-        }
+        do {
+            // The search begins at 0 each time, because the responses of a foreign-key join flow back upstream.
+            for (int index = filled.nextSetBit(0); index >= 0; index = filled.nextSetBit(0)) {
+                filled.clear(index);
+                upstreamFirst.get(index).deliver();
+            }
+        } while (!cycles.isEmpty() && deliverCycle());
         count = 0;
         bytes = 0;
+    }
+
+    /** Delivers what has entered a cycle without a record, as in a punctuation. Returns false if there is nothing. */
+    private boolean deliverCycle() {
+        for (ReturningRecords cycle : cycles.values()) {
+            if (cycle.isDue()) {
+                cycle.deliver();
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.OperatorFailureHandler;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.PassThrough;
@@ -278,7 +279,7 @@ public final class TaskBuilder {
                         environment.order().sequencer().gate(stages.of(source.name()), stages.of(own.name()))));
             }
         }
-        return new TaskInput(
+        TaskInput input = new TaskInput(
                 source,
                 contextOf(source),
                 format,
@@ -286,6 +287,18 @@ public final class TaskBuilder {
                 meter,
                 processors,
                 node -> gate(stages.of(source.name()), stages.of(node)));
+        Set<String> returning = order.returningTopics(part.id());
+        LocalPartitions local = environment.localPartitions();
+        if (local != null
+                && !returning.isEmpty()
+                && !returning.contains(topic)
+                && order.needsOrder(part, source.name())) {
+            Sequencer sequencer = environment.order().sequencer();
+            int stage = stages.ofCycle(returning);
+            input.enterCycle(
+                    local.cycle(returning, sequencer.gate(0, stage)), sequencer.gate(stages.of(source.name()), stage));
+        }
+        return input;
     }
 
     private RecordFormat format(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
@@ -330,6 +343,7 @@ public final class TaskBuilder {
             Serde<?> keySerde = serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde());
             Serde<?> valueSerde = serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde());
             return new DynamicTopicSink(topics, topic -> {
+                expectNoOrderedReader(sink, topic);
                 RecordFormat format = format(sink.name(), topic, keySerde, valueSerde);
                 return new TopicSink(sink, topic, environment.outputs().topic(topic), format, policy, partition);
             });
@@ -356,6 +370,18 @@ public final class TaskBuilder {
                             : order.part(part.id()).writer(partition));
         }
         return operator;
+    }
+
+    /** A reader waits only for the writers that the plan knows. */
+    private void expectNoOrderedReader(SinkNode sink, String topic) {
+        order.orderedReader(part.id(), topic).ifPresent(reader -> {
+            throw new OperatorFailure(
+                    sink.name(),
+                    null,
+                    new TopologyException("a function has chosen topic " + topic + ", but application " + reader
+                            + " needs its records in the order of time, and cannot wait for an unknown writer. Name the topic with"
+                            + " split().branch(…) and to(\"" + topic + "\"), or set processing.order=arrival"));
+        });
     }
 
     /** Several sinks of a task for one topic must share their blocks. */
@@ -457,6 +483,11 @@ public final class TaskBuilder {
         @Override
         public Sequencer.@Nullable Gate gateBehind() {
             return gate(stages.of(node.name()), stages.behind(node.name()));
+        }
+
+        @Override
+        public boolean areCallsBlocking() {
+            return stages.blocking().contains(node.name());
         }
 
         @Override

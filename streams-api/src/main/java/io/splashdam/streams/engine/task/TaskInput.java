@@ -79,6 +79,9 @@ public final class TaskInput {
     /** Returns the gate between this source and a node, or null if no asynchronous call lies between them. */
     private final Function<String, Sequencer.@Nullable Gate> gateTo;
 
+    /** Null unless the records enter a cycle here. */
+    private @Nullable Runnable finishCycle;
+
     /** A processor whose stream time waits for asynchronous calls or held records. */
     record Processor(String node, EventClock clock, Sequencer.Gate gate) {}
 
@@ -105,6 +108,12 @@ public final class TaskInput {
 
         this.policy = policy;
         this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
+    }
+
+    /** Makes each record end with those that it has caused in a cycle. */
+    void enterCycle(ReturningRecords cycle, Sequencer.Gate gate) {
+        Runnable deliver = cycle::deliver;
+        finishCycle = () -> gate.run(deliver);
     }
 
     /** Returns the largest timestamp of the records so far, or {@link TaskProgress#NONE}. */
@@ -251,16 +260,22 @@ public final class TaskInput {
         } finally {
             meter.exit(caller);
         }
-        if (!isForwarded || progress.usesWatermarks()) {
-            return;
+        if (isForwarded && !progress.usesWatermarks()) {
+            punctuate();
+            expireRows();
         }
+        if (finishCycle != null) {
+            finishCycle.run();
+        }
+    }
+
+    private void punctuate() {
         if (processors.isEmpty()) {
             punctuations.runByStreamTime(progress.streamTimeMs());
         } else {
             processors.forEach(each ->
                     each.gate.run(() -> punctuations.runByStreamTime(each.node, progress.streamTimeMs(each.node))));
         }
-        expireRows();
     }
 
     /** The deletions of one table can advance the time of a table that it is joined with, so there are several passes. */

@@ -8,11 +8,11 @@ import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,43 +20,53 @@ import java.util.stream.Stream;
  * the same store or write the same topic have the same stage. Nodes that need no order have stage 0. Immutable.
  */
 public final class CallStages {
-    static final CallStages NONE = new CallStages(List.of(), node -> false, topic -> false);
+    static final CallStages NONE = new CallStages(List.of(), node -> false, topic -> false, Set.of());
 
     private final Map<String, Integer> stages = new HashMap<>();
     private final List<TopologyNode> nodes;
     private final Collection<SubTopology> parts;
     private final Predicate<String> isInMemory;
-    private final Set<String> calls;
-    private final boolean isComplete;
+    private final Set<Set<String>> cycles;
+    private final Set<String> calls = new HashSet<>();
+    private final Set<String> blocking = new HashSet<>();
 
-    /** @param isInMemory returns true for a topic through which these sub-topologies exchange records in memory */
-    CallStages(Collection<SubTopology> parts, Predicate<String> needsOrder, Predicate<String> isInMemory) {
+    /**
+     * @param isInMemory returns true for a topic through which these sub-topologies exchange records in memory
+     * @param cycles see {@link OrderPlan#returningTopics}. The topics of a cycle have the same stage
+     */
+    CallStages(
+            Collection<SubTopology> parts,
+            Predicate<String> needsOrder,
+            Predicate<String> isInMemory,
+            Set<Set<String>> cycles) {
         this.parts = parts;
         this.isInMemory = isInMemory;
+        this.cycles = cycles;
         this.nodes = parts.stream()
                 .flatMap(part -> part.nodes().stream())
                 .filter(node -> needsOrder.test(node.name()))
                 .toList();
-        this.calls = nodes.stream()
-                .filter(node -> node instanceof ProcessorNode processor
-                        && processor.operator().isAsynchronous())
-                .map(TopologyNode::name)
-                .collect(Collectors.toSet());
-        this.isComplete = calls.isEmpty() || settle(true);
-        if (!isComplete) {
-            stages.clear();
-            settle(false);
+        for (TopologyNode node : nodes) {
+            if (node instanceof ProcessorNode processor && processor.operator().isAsynchronous()) {
+                calls.add(node.name());
+                if (!settle()) {
+                    calls.remove(node.name());
+                    blocking.add(node.name());
+                    settle();
+                }
+            }
         }
     }
 
     /** Raises stages until all rules hold. Returns false if they never do, as with a store before and behind a call. */
-    private boolean settle(boolean withStores) {
+    private boolean settle() {
+        stages.clear();
         for (boolean hasChanged = true; hasChanged; ) {
             hasChanged = false;
             for (TopologyNode node : nodes) {
                 int stage = Stream.concat(
                                 node.parents().stream().map(this::behind),
-                                awaited(node, withStores).map(other -> of(other.name())))
+                                awaited(node).map(other -> of(other.name())))
                         .reduce(0, Math::max);
                 if (stage > calls.size()) {
                     return false;
@@ -71,14 +81,15 @@ public final class CallStages {
     }
 
     /** Returns the nodes that must not have a later stage than a node, besides its parents. */
-    private Stream<? extends TopologyNode> awaited(TopologyNode node, boolean withStores) {
+    private Stream<? extends TopologyNode> awaited(TopologyNode node) {
         if (node instanceof SinkNode sink) {
-            return sinks(sink.topic()::equals);
+            return sinks(topic -> topic.equals(sink.topic())
+                    || cycles.stream().anyMatch(cycle -> cycle.contains(topic) && cycle.contains(sink.topic())));
         }
         if (node instanceof SourceNode source) {
             return sinks(topic -> source.topics().contains(topic) && isInMemory.test(topic));
         }
-        if (!(node instanceof ProcessorNode processor) || !withStores) {
+        if (!(node instanceof ProcessorNode processor)) {
             return Stream.empty();
         }
         // A processor sees the stream time, which all sources of its task advance.
@@ -111,8 +122,13 @@ public final class CallStages {
         return calls;
     }
 
-    /** Returns false if a store is used before and behind a call. Stores are then used without waiting for calls. */
-    public boolean isComplete() {
-        return isComplete;
+    /** Returns the calls that fit into no stage. The task waits for each of their results, as for a plain function. */
+    public Set<String> blocking() {
+        return blocking;
+    }
+
+    /** Returns the stage in which the topics of a cycle are written and read. */
+    public int ofCycle(Set<String> topics) {
+        return sinks(topics::contains).mapToInt(sink -> of(sink.name())).max().orElse(0);
     }
 }

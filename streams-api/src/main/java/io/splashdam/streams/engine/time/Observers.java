@@ -1,12 +1,14 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,7 +23,11 @@ final class Observers {
     private final Map<Node, TopologyNode> nodes = new HashMap<>();
     private final Set<Node> ordered;
 
-    private record Node(Part part, String name) {}
+    private record Node(Part part, String name) {
+        String label() {
+            return part.application().topology().nodeLabel(name);
+        }
+    }
 
     Observers(PipelineGraph graph) {
         this.graph = graph;
@@ -30,12 +36,65 @@ final class Observers {
                         part.subTopology().nodes().forEach(node -> nodes.put(new Node(part, node.name()), node)));
         this.ordered = PipelineGraph.reach(
                 nodes.keySet().stream().filter(this::observes).toList(),
-                node -> Stream.of(before(node), sharingStores(node), clockSources(node))
+                node -> Stream.of(before(node), writersOfStores(node), clockSources(node))
                         .flatMap(each -> each));
     }
 
     boolean needsOrder(Part part, String node) {
         return ordered.contains(new Node(part, node));
+    }
+
+    /** Returns true if the records of a source can cause further records of the same source. */
+    boolean isInLoop(Part part, SourceNode source) {
+        Node start = new Node(part, source.name());
+        return PipelineGraph.reach(before(start).toList(), node -> Stream.concat(before(node), writersOfStores(node)))
+                .contains(start);
+    }
+
+    /** Returns true if a node holds records until event time releases them, and a later node needs their order. */
+    boolean releasesToObservers(Part part, String node) {
+        return releasesByEventTime(new Node(part, node))
+                && part.subTopology().childrenOf(node).stream().anyMatch(child -> needsOrder(part, child.name()));
+    }
+
+    /** Describes the joins with a table whose records are released at a moment that the input does not determine. */
+    List<String> joinsOutOfOrder(Part part) {
+        return part.subTopology().nodes().stream()
+                .filter(node -> node instanceof ProcessorNode join
+                        && join.operator().joinsWithTable()
+                        && !join.stores().isEmpty())
+                .map(join -> new Node(part, join.name()))
+                .filter(join -> stores(join).noneMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED))
+                .flatMap(
+                        join -> PipelineGraph.reach(before(join).toList(), this::before).stream()
+                                .filter(this::leavesOrder)
+                                .limit(1)
+                                .map(
+                                        holder -> join.label() + " gives a record that has waited in " + holder.label()
+                                                + " the row of the moment at which it is released. For the row of its timestamp, join first, or use a versioned table"))
+                .toList();
+    }
+
+    private boolean leavesOrder(Node node) {
+        return nodes.get(node) instanceof ProcessorNode processor
+                && (processor.operator().orderUse() == OrderUse.DELAYS
+                        || (releasesByEventTime(node) && graph.watermarkBoundMs(node.part) >= 0));
+    }
+
+    private boolean releasesByEventTime(Node node) {
+        return stores(node)
+                .anyMatch(store -> node.part
+                                .application()
+                                .topology()
+                                .storeSerdes(store.name())
+                                .release()
+                        == StoreSerdes.Release.BY_EVENT_TIME);
+    }
+
+    private Stream<StoreSpec> stores(Node node) {
+        return node.part.subTopology().stores().stream()
+                .filter(store -> nodes.get(node) instanceof ProcessorNode processor
+                        && processor.stores().contains(store.name()));
     }
 
     private boolean observes(Node node) {
@@ -48,13 +107,12 @@ final class Observers {
         if (processor.stores().isEmpty() && !processor.operator().isTableSource()) {
             return processor.operator().isCustom();
         }
-        boolean hasTime = node.part.subTopology().stores().stream()
-                .filter(store -> processor.stores().contains(store.name()))
+        boolean hasTime = stores(node)
                 .anyMatch(store -> store.shape().kind() != StoreShape.Kind.KEY_VALUE
                         || store.shape().isExpiring());
         return hasTime
                 || switch (processor.operator().orderUse()) {
-                    case DELAYS, CONVERGES -> false;
+                    case DELAYS, CONVERGES, LOOKS_UP, CHANGES_KEYS -> false;
                     case COUNTS -> receivesUpdates(node);
                     case OBSERVES -> !(processor.operator().isTableSource() && hasOneSequence(node));
                 };
@@ -67,18 +125,36 @@ final class Observers {
                 ? !application.topology().isRepartition(sink.topic())
                 : node.part.subTopology().childrenOf(node.name).isEmpty();
         return isLast
-                && !receivesUpdates(node)
-                && !(nodes.get(node) instanceof ProcessorNode processor
-                        && !processor.stores().isEmpty())
-                && node.part.inputs().stream().anyMatch(application::isRepartition);
+                && PipelineGraph.reach(List.of(node), each -> keepsState(each) ? Stream.empty() : parents(each))
+                        .stream()
+                        .anyMatch(this::isRepartitioned);
+    }
+
+    /** Returns true for a source that can get the records of one key from several tasks. */
+    private boolean isRepartitioned(Node node) {
+        List<Node> sinks = nodes.get(node) instanceof SourceNode ? before(node).toList() : List.of();
+        return sinks.size() > 1
+                || PipelineGraph.reach(sinks, this::parents).stream().anyMatch(this::movesKeys);
+    }
+
+    private boolean movesKeys(Node node) {
+        Application application = node.part.application();
+        if (nodes.get(node) instanceof SinkNode sink) {
+            return application.isOutline() || application.topology().isRepartition(sink.topic());
+        }
+        return nodes.get(node) instanceof ProcessorNode processor
+                && (processor.operator().isCustom() || processor.operator().orderUse() == OrderUse.CHANGES_KEYS);
+    }
+
+    private boolean keepsState(Node node) {
+        return nodes.get(node) instanceof ProcessorNode processor
+                && !processor.stores().isEmpty()
+                && processor.operator().orderUse() != OrderUse.DELAYS;
     }
 
     /** How many updates a table has depends on caches and on order. */
     private boolean receivesUpdates(Node node) {
-        return PipelineGraph.reach(before(node).toList(), this::before).stream()
-                .anyMatch(each -> nodes.get(each) instanceof ProcessorNode processor
-                        && !processor.stores().isEmpty()
-                        && processor.operator().orderUse() != OrderUse.DELAYS);
+        return PipelineGraph.reach(before(node).toList(), this::before).stream().anyMatch(this::keepsState);
     }
 
     /** Returns true if the rows of a table come from one partition of the input, or end with the same values in any order. */
@@ -89,18 +165,24 @@ final class Observers {
                 ? source.topics().size() == 1
                         && before(parents.get(0)).findAny().isEmpty()
                 : parent instanceof ProcessorNode processor
-                        && processor.operator().orderUse() == OrderUse.CONVERGES;
+                        && (processor.operator().orderUse() == OrderUse.CONVERGES
+                                || processor.operator().orderUse() == OrderUse.LOOKS_UP);
     }
 
     /** Returns the parents of a node, or the sinks that write the topics of a source. */
     private Stream<Node> before(Node node) {
-        TopologyNode found = nodes.get(node);
-        if (found instanceof SourceNode source) {
+        if (nodes.get(node) instanceof SourceNode source) {
             return source.topics().stream()
                     .map(node.part.application()::logTopic)
                     .flatMap(this::sinks);
         }
-        return Stream.ofNullable(found).flatMap(each -> each.parents().stream()).map(name -> new Node(node.part, name));
+        return parents(node);
+    }
+
+    private Stream<Node> parents(Node node) {
+        return Stream.ofNullable(nodes.get(node))
+                .flatMap(each -> each.parents().stream())
+                .map(name -> new Node(node.part, name));
     }
 
     private Stream<Node> sinks(String topic) {
@@ -121,13 +203,15 @@ final class Observers {
                 : Stream.empty();
     }
 
-    private Stream<Node> sharingStores(Node node) {
+    private Stream<Node> writersOfStores(Node node) {
         List<String> stores = nodes.get(node) instanceof ProcessorNode processor ? processor.stores() : List.of();
         return stores.isEmpty()
                 ? Stream.empty()
                 : node.part.subTopology().nodes().stream()
-                        .filter(other ->
-                                other instanceof ProcessorNode user && !Collections.disjoint(stores, user.stores()))
+                        .filter(other -> other instanceof ProcessorNode user
+                                && user.operator().orderUse() != OrderUse.LOOKS_UP
+                                && !user.operator().joinsWithTable()
+                                && !Collections.disjoint(stores, user.stores()))
                         .map(other -> new Node(node.part, other.name()));
     }
 }

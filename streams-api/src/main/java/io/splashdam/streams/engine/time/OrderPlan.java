@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -37,7 +38,9 @@ public final class OrderPlan {
     private final Set<Integer> timed = new HashSet<>();
     private final Set<String> withPositions = new HashSet<>();
     private final Set<String> deliveredAtOnce = new HashSet<>();
+    private final Map<Integer, Set<String>> returning = new HashMap<>();
     private final SortedSet<String> gaps = new TreeSet<>();
+    private final SortedSet<String> warnings = new TreeSet<>();
 
     /**
      * An application of the pipeline. Its sources have the topics of their patterns, and the default extractor.
@@ -54,6 +57,11 @@ public final class OrderPlan {
         /** Creates an application whose exchange is unknown. */
         public Application(String id, ProcessorTopology topology) {
             this(id, topology, false);
+        }
+
+        /** Returns true if the application is started separately, so that its operators are unknown. */
+        boolean isOutline() {
+            return !taskCounts.isEmpty();
         }
 
         /** Returns false for an exchange in memory. An earlier run may have left a topic with its name. */
@@ -85,8 +93,10 @@ public final class OrderPlan {
                 .forEach(part -> parts.put(part.subTopology().id(), part));
         for (Part part : parts.values()) {
             findAwaitedWriters(part, isLocal);
+            returning.put(part.subTopology().id(), findReturning(part));
         }
         parts.values().forEach(this::findPositionedOutputs);
+        parts.values().forEach(part -> warnings.addAll(observers.joinsOutOfOrder(part)));
         for (Part part : parts.values()) {
             if (!stages.containsKey(part.subTopology().id())) {
                 planTogether(isLocal ? graph.connected(part) : List.of(part), isLocal);
@@ -113,23 +123,50 @@ public final class OrderPlan {
                         : List.of();
                 if (!writers.isEmpty()) {
                     awaitedWriters.put(topic, writers);
-                } else if (observers.needsOrder(reader, source.name())
+                }
+                if (observers.needsOrder(reader, source.name())
                         && !graph.writers(own.logTopic(topic)).isEmpty()
                         && (!isLocal || isTogether)) {
-                    gaps.add(gap(reader, source, topic));
+                    checkOrder(reader, source, topic);
                 }
             }
         }
     }
 
-    private String gap(Part reader, SourceNode source, String topic) {
-        String cause = !needsPositions(reader, source, topic)
-                ? "is also the changelog of a table; turn off topology.optimization"
-                : graph.writersBefore(reader.application().logTopic(topic), reader)
-                                .isEmpty()
-                        ? "leads back to the tasks that it comes from"
-                        : "connects tasks that may exchange records in memory; set exchange=packed";
-        return "topic " + topic + " " + cause;
+    /** Notes it if a topic of the log does not give its reader the order that it needs. */
+    private void checkOrder(Part reader, SourceNode source, String topic) {
+        String inLog = reader.application().logTopic(topic);
+        if (graph.leadsBack(inLog, reader)) {
+            gaps.add("the records of " + topic
+                    + " lead back to their tasks. Set exchange=local, which has one active instance");
+        } else if (awaitedWriters.containsKey(topic)) {
+            return;
+        } else if (graph.cycle(reader).stream().anyMatch(this::hasLoop)) {
+            warnings.add("topic " + topic + " closes a loop, so its records are new input. Their place among other"
+                    + " records depends on when they arrive");
+        } else if (!needsPositions(reader, source, topic)) {
+            gaps.add("topic " + topic + " is also the changelog of a table. Set topology.optimization=none");
+        } else if (graph.writersBefore(inLog, reader).isEmpty()) {
+            gaps.add("topic " + topic
+                    + " leads back to the tasks that it comes from. Use the stream or table itself instead"
+                    + " of reading the topic, or repartition() the other input of the join or merge");
+        } else {
+            gaps.add("topic " + topic + " connects tasks that exchange records in memory. Set exchange=packed, or use"
+                    + " repartition() instead of reading the topic");
+        }
+    }
+
+    private boolean hasLoop(Part part) {
+        return part.subTopology().sources().stream().anyMatch(source -> observers.isInLoop(part, source));
+    }
+
+    private Set<String> findReturning(Part part) {
+        return graph.repartitionCycle(part).stream()
+                .flatMap(reader -> reader.subTopology().sources().stream()
+                        .filter(source -> observers.needsOrder(reader, source.name()))
+                        .flatMap(source -> source.topics().stream())
+                        .filter(topic -> graph.leadsBack(part.application().logTopic(topic), reader)))
+                .collect(Collectors.toSet());
     }
 
     /** A store that is restored from its input needs the order of the log. */
@@ -165,11 +202,16 @@ public final class OrderPlan {
                 .collect(Collectors.partitioningBy(
                         topic -> isLocal && topology.isRepartition(topic), Collectors.toSet()));
         Set<String> exchanges = written.getOrDefault(true, Set.of());
-        CallStages calls = new CallStages(all, orderedNodes::contains, exchanges::contains);
-        if (!calls.isComplete()) {
-            gaps.add("a store is used both before and behind "
-                    + calls.calls().stream().sorted().map(topology::nodeLabel).collect(Collectors.joining(" or ")));
-        }
+        Set<Set<String>> cycles =
+                all.stream().map(part -> returningTopics(part.id())).collect(Collectors.toSet());
+        CallStages calls =
+                new CallStages(all, orderedNodes::contains, exchanges::contains, isLocal ? cycles : Set.of());
+        calls.blocking()
+                .forEach(
+                        call -> warnings.add(
+                                topology.nodeLabel(call)
+                                        + " makes one call at a time, because operators before and behind"
+                                        + " it share a store or a cycle. Move these operators to one side of the call, or set processing.order=arrival"));
         boolean isSequenced = !calls.calls().isEmpty()
                 || written.getOrDefault(false, Set.of()).stream().anyMatch(withPositions::contains);
         withPositions.removeAll(exchanges);
@@ -180,7 +222,7 @@ public final class OrderPlan {
         if (isSequenced || isTimed || exchanges.size() > 1) {
             exchanges.stream()
                     .filter(awaitedWriters::containsKey)
-                    .filter(topic -> awaitedWriters(topic).stream().noneMatch(graph::isInCycle))
+                    .filter(topic -> cycles.stream().noneMatch(cycle -> cycle.contains(topic)))
                     .forEach(deliveredAtOnce::add);
         }
         for (SubTopology part : all) {
@@ -210,9 +252,36 @@ public final class OrderPlan {
         return graph;
     }
 
-    /** Returns the places at which an operator needs the order, but its records come as they arrive. */
+    /** Returns the places at which an operator needs the order but cannot get it, each with a remedy. */
     public SortedSet<String> gaps() {
         return Collections.unmodifiableSortedSet(gaps);
+    }
+
+    /** Returns what the user should know about a plan that can run. */
+    public SortedSet<String> warnings() {
+        return Collections.unmodifiableSortedSet(warnings);
+    }
+
+    /**
+     * Returns the repartition topics that need order in the cycle of a sub-topology, such as those of a foreign-key join.
+     * Their records are processed first in, first out, directly after the record that has entered the cycle.
+     */
+    public Set<String> returningTopics(int subTopology) {
+        return returning.getOrDefault(subTopology, Set.of());
+    }
+
+    /** Returns an application that would need the order of a topic if a function of a sub-topology chose it. */
+    public Optional<String> orderedReader(int subTopology, String topic) {
+        return graph.parts().stream()
+                .filter(reader -> !graph.upstream(part(subTopology)).contains(reader))
+                .filter(reader -> reader.subTopology().sources().stream()
+                        .filter(source -> source.topics().contains(topic)
+                                || (source.pattern() != null
+                                        && source.pattern().matcher(topic).matches()))
+                        .anyMatch(source -> observers.needsOrder(reader, source.name())
+                                || reader.subTopology().isReadAsTable(source)))
+                .map(reader -> reader.application().id())
+                .findFirst();
     }
 
     /** Returns the topics whose readers wait for their writers. */
@@ -225,6 +294,11 @@ public final class OrderPlan {
         return applicationNumber;
     }
 
+    /** Returns true if any task takes its records by position. */
+    public boolean isOrdered() {
+        return !ordered.isEmpty();
+    }
+
     /** Returns true if the tasks of a sub-topology take their records by position. */
     public boolean isOrdered(int subTopology) {
         return ordered.contains(subTopology);
@@ -233,6 +307,11 @@ public final class OrderPlan {
     /** Returns true if these tasks need a {@link Sequencer}. */
     public boolean isSequenced(int subTopology) {
         return sequenced.contains(subTopology);
+    }
+
+    /** Returns true if other tasks can observe in which order the tasks of a node release their records at the end of the input. */
+    public boolean endsTaskByTask(int subTopology, String node) {
+        return isSequenced(subTopology) && observers.releasesToObservers(part(subTopology), node);
     }
 
     /** Returns true if the time of these tasks depends on watermarks or on held records. */

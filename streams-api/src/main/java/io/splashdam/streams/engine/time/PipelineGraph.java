@@ -6,6 +6,7 @@ import io.splashdam.streams.kstream.Watermarks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -155,6 +156,20 @@ public final class PipelineGraph {
                 each -> each.inputs().stream()
                         .filter(each.application::isRepartition)
                         .flatMap(topic -> writers(topic).stream()));
+    }
+
+    /** Returns a part and the others through which repartition topics lead its records back to it. */
+    List<Part> repartitionCycle(Part part) {
+        return cycle(part).stream()
+                .filter(other -> repartitionedInto(other).contains(part)
+                        && repartitionedInto(part).contains(other))
+                .toList();
+    }
+
+    /** Returns true for a repartition topic within the {@link #repartitionCycle} of its reader. */
+    boolean leadsBack(String topic, Part reader) {
+        return reader.application.isRepartition(topic)
+                && !Collections.disjoint(writers(topic), repartitionCycle(reader));
     }
 
     /** Returns the parts that repartition topics connect with a part. With {@code exchange=local} they advance together. */

@@ -87,6 +87,11 @@ public final class Position implements Comparable<Position> {
         return new Position().set(numbers, 0, Math.min(length, SOURCE_RECORD_LENGTH));
     }
 
+    /** Returns the position of a source record that directly follows all that is derived from this one. */
+    public Position successor() {
+        return new Position().set(timeMs(), number(1), number(2) + 1);
+    }
+
     public int length() {
         return length;
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -35,6 +36,10 @@ public final class TaskClock {
     private final boolean usesWatermarks;
     private final long boundMs;
     private long watermarkMs = WatermarkInput.NONE;
+
+    /** The watermark that has reached each {@linkplain CallStages stage}. It waits for calls like a record. */
+    private final List<Stage> stages = new ArrayList<>();
+
     private long earliestMs = WatermarkInput.NONE;
 
     /** Advances the time of an operator. Returns true if that has forwarded records. */
@@ -46,7 +51,16 @@ public final class TaskClock {
      * @param isAwaited true if a later node waits for the records that this one holds
      * @param hasTime true if the node has a store or timers
      */
-    private record Step(EventClock clock, boolean isAwaited, boolean hasTime) {}
+    private record Step(EventClock clock, Stage stage, boolean isAwaited, boolean hasTime) {}
+
+    private static final class Stage {
+        final Sequencer.Gate gate;
+        long watermarkMs = WatermarkInput.NONE;
+
+        Stage(Sequencer.Gate gate) {
+            this.gate = gate;
+        }
+    }
 
     /** @param isFuture returns true for a timestamp that must not advance the time */
     public TaskClock(SubTopology part, OrderPlan plan, Sequencer sequencer, LongPredicate isFuture) {
@@ -64,6 +78,7 @@ public final class TaskClock {
         part.nodes().forEach(node -> addWithInputs(of(node.name()), ordered));
         Map<String, TopologyNode> nodes = new HashMap<>();
         part.nodes().forEach(node -> nodes.put(node.name(), node));
+        Map<Integer, Stage> byNumber = new TreeMap<>();
         for (EventClock clock : ordered) {
             ProcessorNode node = nodes.get(clock.node) instanceof ProcessorNode processor ? processor : null;
             // Kafka Streams does not wait for what stream time releases.
@@ -72,8 +87,11 @@ public final class TaskClock {
                     && part.childrenOf(clock.node).stream().anyMatch(child -> plan.needsOrder(part, child.name()));
             boolean hasTime =
                     node != null && (!node.stores().isEmpty() || node.operator().isCustom());
-            upstreamFirst.add(new Step(clock, isAwaited, hasTime));
+            Stage stage = byNumber.computeIfAbsent(
+                    plan.stages(part.id()).of(clock.node), number -> new Stage(sequencer.gate(0, number)));
+            upstreamFirst.add(new Step(clock, stage, isAwaited, hasTime));
         }
+        stages.addAll(byNumber.values());
     }
 
     private void connect(SubTopology part) {
@@ -143,15 +161,32 @@ public final class TaskClock {
     }
 
     /**
-     * Advances the clocks as far as the inputs allow. While records wait for asynchronous calls, it only adds holds.
+     * Advances the clocks as far as the inputs allow. While records wait for asynchronous calls, no hold ends.
      *
      * @param logicalTimeMs that of the next record, which the watermark must not overtake
      * @return true if records were forwarded
      */
     public boolean advance(long logicalTimeMs, Receiver receiver) {
-        if (usesWatermarks && sequencer.isSettled()) {
-            watermarkMs = Math.max(watermarkMs, Math.min(inputs.update().watermarkMs(), logicalTimeMs - boundMs));
+        long nextMs = usesWatermarks ? Math.min(inputs.update().watermarkMs(), logicalTimeMs - boundMs) : watermarkMs;
+        if (nextMs <= watermarkMs) {
+            return advanceNodes(receiver);
         }
+        watermarkMs = nextMs;
+        boolean hasForwarded = false;
+        for (int i = 0; i < stages.size(); i++) {
+            Stage stage = stages.get(i);
+            if (stage.gate.isOpen()) {
+                stage.watermarkMs = nextMs;
+                hasForwarded |= advanceNodes(receiver);
+            } else {
+                // The nodes advance after each release.
+                stage.gate.reserve().complete(() -> stage.watermarkMs = nextMs);
+            }
+        }
+        return hasForwarded;
+    }
+
+    private boolean advanceNodes(Receiver receiver) {
         boolean hasForwarded = false;
         long leastMs = watermarkMs;
         for (int i = 0; i < upstreamFirst.size(); i++) {
@@ -174,13 +209,11 @@ public final class TaskClock {
         }
         clock.heldBeforeMs = heldMs;
         boolean hasForwarded = false;
-        if (mayRise) {
-            clock.watermarkMs = watermarkMs;
-            long timeMs = Math.min(watermarkMs, heldMs);
-            if (step.hasTime && timeMs > clock.timeMs) {
-                clock.timeMs = timeMs;
-                hasForwarded = receiver.onWatermark(clock.node, timeMs);
-            }
+        clock.watermarkMs = step.stage.watermarkMs;
+        long timeMs = Math.min(clock.watermarkMs, heldMs);
+        if (step.hasTime && timeMs > clock.timeMs) {
+            clock.timeMs = timeMs;
+            hasForwarded = receiver.onWatermark(clock.node, timeMs);
         }
         heldMs = step.isAwaited ? Math.min(heldMs, clock.ownHold.getAsLong()) : heldMs;
         // What has just been forwarded may now wait for a call.

@@ -5,7 +5,7 @@ package io.splashdam.streams.engine.topology;
  * from it.
  */
 public interface OperatorSpec {
-    /** Says how an operator with a store depends on the order of its records. */
+    /** Says how an operator depends on the order of its records. */
     enum OrderUse {
         /** Its results can be any function of the order. */
         OBSERVES,
@@ -13,6 +13,12 @@ public interface OperatorSpec {
         COUNTS,
         /** It keeps a table whose final rows depend only on those of its input tables. */
         CONVERGES,
+
+        /** Like {@link #CONVERGES}, but it only reads the stores of other operators. */
+        LOOKS_UP,
+
+        /** It has no store, but its new keys can bring the records of different tasks together. */
+        CHANGES_KEYS,
         /** It only holds each record until the wall clock reaches its time, whatever its key is. */
         DELAYS
     }

@@ -153,6 +153,13 @@ public class ProcessorTopology {
         return Optional.ofNullable(graph().callSites().stores().get(store));
     }
 
+    /** Returns true if any source has watermarks. */
+    public final boolean hasWatermarks() {
+        return subTopologies().stream()
+                .flatMap(part -> part.sources().stream())
+                .anyMatch(source -> source.watermarks() != null);
+    }
+
     /** Returns the names of all state stores. */
     public final Set<String> storeNames() {
         return graph().stores().keySet();

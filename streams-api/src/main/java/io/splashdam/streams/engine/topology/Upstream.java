@@ -86,9 +86,9 @@ public final class Upstream {
      */
     public List<Set<SourceNode>> sourcesThatMeetBehindHolders(Predicate<String> isAwaited) {
         List<Set<SourceNode>> found = new ArrayList<>();
-        Set<Integer> watermarked = WatermarkedSubTopologies.of(topology);
+
         for (SubTopology part : topology.subTopologies()) {
-            if (!watermarked.contains(part.id()) || !(waitsForOtherTasks(part) || holdsForOwnTopics(part, isAwaited))) {
+            if (!topology.hasWatermarks() || !(waitsForOtherTasks(part) || holdsForOwnTopics(part, isAwaited))) {
                 continue;
             }
             List<SubTopology> before = WritersFirst.downstream(
@@ -99,7 +99,7 @@ public final class Upstream {
                     .flatMap(each -> each.sources().stream())
                     .filter(source -> source.watermarks() != null)
                     .collect(Collectors.toSet());
-            if (!found.contains(sources)) {
+            if (!sources.isEmpty() && !found.contains(sources)) {
                 found.add(sources);
             }
         }

@@ -29,6 +29,7 @@ final class Deployment {
     private final Random random;
     private final InstantSource clock;
     private final int bufferBytes;
+    private final boolean hasBlockingCalls;
     private TaskPlan plan;
     private final GroupLayout layout;
     private final List<Instance> instances = new ArrayList<>();
@@ -55,20 +56,18 @@ final class Deployment {
         this.random = random;
         this.clock = clock;
         this.bufferBytes = oneOf(1, 300, 3_000, 1 << 24);
+        List<Exchange> exchanges = pipeline.exchanges(id);
         this.application = new SimulatedThread.Application(
                 id,
                 pipeline.applications(),
-                random.nextInt(4) == 0
-                                && (RandomPipeline.COMPARES_CYCLES
-                                        || pipeline.outputs().isEmpty()
-                                        || !Cycles.existIn(pipeline, id, Exchange.LOCAL))
-                        ? Exchange.LOCAL
-                        : Exchange.PACKED,
+                exchanges.get(random.nextInt(4) == 0 ? exchanges.size() - 1 : 0),
                 Pipeline.serdes(Map.of("exchange.buffer.bytes", bufferBytes)),
                 oneOf(0, 1 << 20, 1 << 20),
                 oneOf(100, 1_000, 1 << 20),
                 oneOf(10, 100, 300));
         this.plan = application.plan(log);
+        this.hasBlockingCalls = plan.partitions().keySet().stream()
+                .anyMatch(part -> !plan.order().stages(part).blocking().isEmpty());
         if (!isLocal()) {
             plan.repartitionPartitionCounts()
                     .forEach((topic, count) -> log.createTopicIfAbsent(Exchange.physical(id, topic), count, Map.of()));
@@ -137,7 +136,7 @@ final class Deployment {
             instance.transaction.decide(true);
         }
         boolean mayCommit = random.nextBoolean();
-        calls.beginStep(instance, mayCommit);
+        calls.beginStep(instance, mayCommit || hasBlockingCalls);
         instance.thread.runCycle(mayCommit);
         instance.thread.expectBoundedQueues(bufferBytes, instance.source.maxBatchBytes());
     }

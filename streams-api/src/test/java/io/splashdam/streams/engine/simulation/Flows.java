@@ -5,12 +5,8 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -25,12 +21,13 @@ final class Flows {
 
     private final Pipeline pipeline;
     private final int partitions;
+
+    /** One in so many operators may take an input that another one has taken, which can form a cycle. */
+    private final int reuseInterval;
+
     private final List<Flow> all = new ArrayList<>();
     private final Set<Flow> unused = new LinkedHashSet<>();
     private final List<Flow> taken = new ArrayList<>();
-
-    /** For each table, its own name and those of the tables from which it is derived. */
-    private final Map<Flow, Set<String>> ancestors = new HashMap<>();
 
     /**
      * Represents either a stream or a table.
@@ -48,6 +45,7 @@ final class Flows {
         this.pipeline = pipeline;
         this.random = random;
         this.partitions = partitions;
+        this.reuseInterval = random.nextBoolean() ? 5 : 2;
     }
 
     /** Takes a stream, which may be a new input. */
@@ -61,22 +59,13 @@ final class Flows {
     }
 
     private Flow take(boolean isTable) {
-        Predicate<Flow> fits =
-                flow -> (flow.table() != null) == isTable && !taken.contains(flow) && !isRelatedToTaken(flow);
-        List<Flow> candidates =
-                (random.nextInt(5) == 0 ? all : unused).stream().filter(fits).toList();
+        Predicate<Flow> fits = flow -> (flow.table() != null) == isTable && !taken.contains(flow);
+        List<Flow> candidates = (random.nextInt(reuseInterval) == 0 ? all : unused)
+                .stream().filter(fits).toList();
         if (candidates.isEmpty() && random.nextInt(3) == 0) {
             candidates = all.stream().filter(fits).toList();
         }
         return take(candidates.isEmpty() ? input(isTable) : candidates.get(random.nextInt(candidates.size())));
-    }
-
-    /**
-     * A table is not joined with a table that is derived from the same rows. As in Kafka Streams, such a join loses
-     * deletions, unless a cache merges them with the insertions.
-     */
-    private boolean isRelatedToTaken(Flow flow) {
-        return taken.stream().anyMatch(other -> !Collections.disjoint(ancestors.get(flow), ancestors.get(other)));
     }
 
     private Flow take(Flow flow) {
@@ -115,12 +104,7 @@ final class Flows {
     }
 
     private Flow register(Flow flow) {
-        Set<String> names = new HashSet<>();
-        if (flow.table() != null) {
-            names.add(flow.name());
-            taken.forEach(input -> names.addAll(ancestors.get(input)));
-        }
-        ancestors.put(flow, names);
+
         all.add(flow);
         unused.add(flow);
         return flow;
@@ -156,6 +140,21 @@ final class Flows {
         String topic = prefix + pipeline.partitions().size();
         pipeline.partitions().put(topic, count);
         return topic;
+    }
+
+    /** Writes a stream behind a repartitioning, where one task has all records of a key and their order is defined. */
+    void writeInOrder() {
+        KStream<String, String> in = stream().selectKey((key, value) -> Values.key(value, 0));
+        String topic = output(Pipeline.Kind.SEQUENCE);
+        if (random.nextBoolean()) {
+            in.repartition().to(topic);
+            describe("selectKey, repartition, to " + topic);
+        } else {
+            String own = topic("own", partitions);
+            in.to(own);
+            builder.stream(own).to(topic);
+            describe("selectKey, through " + own + ", to " + topic);
+        }
     }
 
     /** Writes the latest stream or table to a topic for a later {@link #read}. */

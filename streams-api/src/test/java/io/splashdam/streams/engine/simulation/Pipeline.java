@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.simulation;
 
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.SimulatedThread;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 
 /**
@@ -38,6 +41,9 @@ record Pipeline(
     enum Kind {
         /** Every record counts. */
         STREAM,
+
+        /** The order of the records of each key counts too. */
+        SEQUENCE,
         /** The last value of each key counts, and null deletes a key. */
         TABLE,
         /** Like {@link #TABLE}, but each key has only one record. */
@@ -54,6 +60,14 @@ record Pipeline(
 
     int partitionCount(String topic) {
         return partitions.getOrDefault(topic, -1);
+    }
+
+    /** Returns the exchanges with which the start of an application is not refused. */
+    List<Exchange> exchanges(String id) {
+        return Stream.of(Exchange.PACKED, Exchange.LOCAL)
+                .filter(exchange ->
+                        SimulatedThread.order(id, exchange, applications).gaps().isEmpty())
+                .toList();
     }
 
     /** Returns true if an application reads the topic as a table. */

@@ -17,6 +17,7 @@ import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.kstream.Windowed;
+import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.state.Stores;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -40,6 +41,7 @@ import org.apache.kafka.common.serialization.Serdes;
 final class RandomHolds {
     private static final String RESULTS = "results";
     private static final String LATE = "late";
+    private static final long EXTRACTED_AGE_MS = 50_000;
 
     /** The value of the last record of each partition, whose watermark closes all windows. */
     private static final String END = "end";
@@ -89,8 +91,9 @@ final class RandomHolds {
                 + (switchesToArrival ? ", switches to arrival" : ""));
         Chain first = chain(true);
         int choice = random.nextInt(6);
-        Function<List<SourceRecord>, Stream<String>> loop =
-                choice < 2 ? join(first, chain(false)) : choice == 2 && isExact() ? process(first) : window(first);
+        Function<List<SourceRecord>, Stream<String>> loop = choice < 2
+                ? join(first, chain(false))
+                : choice == 2 && isExact() ? process(first) : window(choice == 3 ? withEarlierTimes(first) : first);
         pipeline.outputs().put(LATE, Pipeline.Kind.STREAM);
         pipeline.outputs().keySet().forEach(topic -> pipeline.partitions().put(topic, 1));
         finishApplication();
@@ -147,7 +150,6 @@ final class RandomHolds {
             }
             case 3 -> {
                 describe("  mapAsync");
-                hasHolds = true;
                 return chain.with(
                         in.mapAsync(calls, Async.unordered().withTimeout(Duration.ofSeconds(30))),
                         all -> all.map(each ->
@@ -172,6 +174,20 @@ final class RandomHolds {
             finishApplication();
         }
         return builder.stream(topic);
+    }
+
+    /** Passes a topic whose reader extracts earlier times than those that its writer holds. */
+    private Chain withEarlierTimes(Chain chain) {
+        String topic = topic("own");
+        describe("  through " + topic + " with an extractor");
+        hasOwnTopics = true;
+        chain.stream().to(topic);
+        TimestampExtractor earlier = (record, partitionTimeMs) -> record.timestamp() - EXTRACTED_AGE_MS;
+        Chain read = chain.with(
+                builder.stream(topic, Consumed.with(earlier)),
+                all -> all.map(
+                        each -> Message.of(each.timestampMs() - EXTRACTED_AGE_MS, each.keyText(), each.valueText())));
+        return random.nextBoolean() ? read : step(read, true);
     }
 
     private KStream<String, String> hold(KStream<String, String> in, int salt) {
@@ -246,7 +262,7 @@ final class RandomHolds {
                 PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, isOuter);
     }
 
-    /** In live input, a partition without records keeps the watermark back, and so do held records and open calls. */
+    /** In live input, a partition without records keeps the watermark back, and so do held records. */
     private Function<List<SourceRecord>, Stream<String>> process(Chain chain) {
         describe("process");
         long maxLagMs = isLive || hasHolds ? Long.MAX_VALUE : disorderMs + RandomInput.TICK_MS;

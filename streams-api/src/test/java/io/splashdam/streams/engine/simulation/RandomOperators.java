@@ -39,7 +39,9 @@ final class RandomOperators {
                 this::rekey,
                 this::stateless,
                 this::merge,
+                flows::writeInOrder,
                 this::aggregate,
+                this::cogroup,
                 this::toTable,
                 this::toStream,
                 this::mapTable,
@@ -126,6 +128,16 @@ final class RandomOperators {
         }
     }
 
+    private void cogroup() {
+        flows.add(
+                "cogroup",
+                flows.stream()
+                        .groupByKey()
+                        .<String>cogroup((key, value, all) -> Values.combine(all, value))
+                        .cogroup(flows.stream().groupByKey(), (key, value, all) -> Values.combine(value, all))
+                        .aggregate(() -> ""));
+    }
+
     private void toTable() {
         KStream<String, String> in = flows.stream();
         switch (random.nextInt(4)) {
@@ -187,13 +199,7 @@ final class RandomOperators {
         KTable<String, String> joined = random.nextBoolean()
                 ? left.join(right, foreignKey, Values::combine)
                 : left.leftJoin(right, foreignKey, Values::combine);
-        if (RandomPipeline.COMPARES_CYCLES) {
-            flows.add("foreign-key join", joined);
-        } else {
-            String topic = flows.output(Pipeline.Kind.TABLE);
-            joined.toStream().to(topic);
-            flows.describe("foreign-key join, to " + topic);
-        }
+        flows.add("foreign-key join", joined);
     }
 
     private void joinTable() {

@@ -3,19 +3,15 @@ package io.splashdam.streams.engine.simulation;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.TaskPlan;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 
 /** Generates a chain of up to three applications. The same seed gives the same pipeline. */
 final class RandomPipeline {
-    /** Compares the results of topologies that the engine does not order yet; see {@link Cycles}. */
-    static final boolean COMPARES_CYCLES = Boolean.getBoolean("simulation.cycles");
 
     private RandomPipeline() {}
 
@@ -24,11 +20,7 @@ final class RandomPipeline {
         Pipeline pipeline = of(seed, calls);
         boolean isLive = random.nextBoolean();
         List<SourceRecord> input = RandomInput.of(pipeline, random, isLive, random.nextInt(3) * 1_000);
-        if (!COMPARES_CYCLES && Cycles.existIn(pipeline)) {
-            pipeline.outputs().clear();
-            pipeline.description().add("has a cycle, and only has to come to its end");
-            return new Scenario(pipeline, input, isLive, false, new Results(Map.of()));
-        }
+
         return new Scenario(pipeline, input, isLive, false, Reference.run(of(seed, null), input));
     }
 
@@ -38,23 +30,15 @@ final class RandomPipeline {
             long seed = random.nextLong();
             try {
                 Pipeline pipeline = of(seed, calls);
-                if (pipeline.applications().values().stream().allMatch(topology -> hasAllTasks(topology, pipeline))) {
+                pipeline.applications().values().forEach(topology -> TaskPlan.of(topology, pipeline::partitionCount));
+                if (pipeline.applications().keySet().stream()
+                        .noneMatch(id -> pipeline.exchanges(id).isEmpty())) {
                     return seed;
                 }
             } catch (TopologyException | StartFailure refused) {
                 // For example, joined topics have different numbers of partitions.
             }
         }
-    }
-
-    /** The engine plans too few tasks if a {@code repartition(n)} leads back to a sub-topology with fewer partitions. */
-    private static boolean hasAllTasks(ProcessorTopology topology, Pipeline pipeline) {
-        TaskPlan plan = TaskPlan.of(topology, pipeline::partitionCount);
-        return topology.subTopologies().stream()
-                .allMatch(part -> part.sources().stream()
-                        .flatMap(source -> source.topics().stream())
-                        .allMatch(topic -> plan.repartitionPartitionCounts().getOrDefault(topic, 0)
-                                <= plan.partitions().get(part.id())));
     }
 
     /** @param calls null for the reference, which calls the function of {@code mapAsync} directly */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,9 @@ record Results(Map<String, List<String>> lines) {
             List<Message> all = records.apply(topic);
             Stream<String> found = switch (kind) {
                 case STREAM -> records(all);
+                case SEQUENCE ->
+                    all.stream().collect(Collectors.groupingBy(Message::keyText)).values().stream()
+                            .map(ofKey -> records(ofKey).toList().toString());
                 case TABLE -> rows(all);
                 case FINAL -> all.stream().map(each -> each.keyText() + "=" + each.valueText());
             };

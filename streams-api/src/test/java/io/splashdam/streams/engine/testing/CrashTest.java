@@ -19,6 +19,7 @@ import io.splashdam.streams.engine.runtime.SourceBatch;
 import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;
@@ -96,7 +97,7 @@ class CrashTest {
 
     /** Runs until everything is read and committed (true) or a crash (false). */
     private static boolean run(MemoryLog log, Map<TaskId, StateBackend> kept, Random random, boolean isCaching) {
-        Topology topology = wordCount();
+        ProcessorTopology topology = wordCount().snapshot();
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
         EngineConfig config = new EngineConfig(
                 "app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, isCaching ? 1 << 20 : 0, 1 << 20);

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.topology.Profile;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,9 @@ public final class TableTableJoin implements Operator {
     private final Join join;
     private final boolean isLeft;
     private final boolean isOldValueSent;
+
+    /** True if a row of the other side can be gone before its deletion has been joined. Each side would then leave the deletion to the other. */
+    private final boolean isOtherAhead;
 
     /**
      * Specifies the keys of the joined table: those that exist in both tables, in the left table, or in either table.
@@ -52,22 +56,32 @@ public final class TableTableJoin implements Operator {
     }
 
     private TableTableJoin(
-            OperatorContext context, TableView other, Join join, boolean isLeft, boolean isOldValueSent) {
+            OperatorContext context,
+            TableView other,
+            Join join,
+            boolean isLeft,
+            boolean isOldValueSent,
+            boolean sharesStore) {
         this.output = context.output();
         this.drops = context.drops();
         this.other = other.open(context);
         this.join = join;
         this.isLeft = isLeft;
         this.isOldValueSent = isOldValueSent;
+        boolean mayBeCached = context.isCaching() && !context.commitsEachRecord() && !context.areResultsObserved();
+        this.isOtherAhead = mayBeCached || (sharesStore && !Profile.isKafkaStreams());
     }
 
     /**
      * Returns a factory for one side of the join.
      *
      * @param isLeft true for the table on which the join was called
+     * @param sharesStore true if both sides are read from one store, as a table and its filter are
      */
-    public static OperatorFactory of(TableView other, Join join, boolean isLeft, TableRequirements requirements) {
-        return context -> new TableTableJoin(context, other, join, isLeft, requirements.isOldValueRequired());
+    public static OperatorFactory of(
+            TableView other, Join join, boolean isLeft, boolean sharesStore, TableRequirements requirements) {
+        return context ->
+                new TableTableJoin(context, other, join, isLeft, requirements.isOldValueRequired(), sharesStore);
     }
 
     @Override
@@ -82,7 +96,8 @@ public final class TableTableJoin implements Operator {
         Object otherValue = found.value().get();
         Object value = in.value().get();
         Object oldValue = in.oldObject();
-        if (otherValue == null && (!isKept() || (value == null && oldValue == null))) {
+        boolean isAbsent = otherValue == null && (!isKept() || (value == null && oldValue == null));
+        if (isAbsent && !(value == null && isOtherAhead)) {
             return;
         }
         Field joined = Field.of(joined(key, value, otherValue));

@@ -247,7 +247,8 @@ public final class TableState {
     }
 
     private void flushIfExpired() {
-        if (expiry != null && expiry.hasExpired()) {
+        // Beyond the memory limit of the store, the remaining rows have to wait for a commit.
+        for (boolean hasRoom = true; hasRoom && expiry != null && expiry.hasExpired(); hasRoom = !store.isFull()) {
             flush();
         }
     }

@@ -198,10 +198,23 @@ class RandomBacklogIT {
     }
 
     private Map<String, List<String>> run(Mode mode, long seed, Backlog backlog) throws Exception {
+        try {
+            return run(mode, seed, backlog, false);
+        } catch (InvocationTargetException e) {
+            // A packed exchange refuses a cycle whose order an operator observes.
+            if (!String.valueOf(e.getCause()).contains("lead back to their tasks")) {
+                throw e;
+            }
+            return run(mode, seed, backlog, true);
+        }
+    }
+
+    private Map<String, List<String>> run(Mode mode, long seed, Backlog backlog, boolean isOrderRefused)
+            throws Exception {
         Path directory = state.resolve(seed + "-" + mode);
         Map<String, String> settings = new HashMap<>(settings(mode, seed));
         settings.put("state.dir", directory.toString());
-        if (mode != Mode.APACHE && differsOnPurpose(backlog, settings.get("exchange"))) {
+        if (isOrderRefused || (mode != Mode.APACHE && differsOnPurpose(backlog, settings.get("exchange")))) {
             settings.put("processing.order", "arrival");
         }
         boolean isInterrupted = mode == Mode.CHANGED || mode == Mode.RESTARTED;

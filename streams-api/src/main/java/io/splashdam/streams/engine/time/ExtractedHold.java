@@ -1,0 +1,56 @@
+package io.splashdam.streams.engine.time;
+
+/**
+ * Translates what the writers of a partition hold into the times that its reader extracts. The extracted time of a held
+ * record is unknown, so time stays where it was before the first record that may have overtaken it.
+ *
+ * <pre>
+ *   timestamp in the log   900  (901 is held)  902  903
+ *   extracted time          10                  30   40      time stays at 10 while 901 is held
+ * </pre>
+ *
+ * <p>Pure. Owned by the stream thread.
+ */
+public final class ExtractedHold {
+    /** The greatest timestamp in the log of the records that have been read. */
+    private long writtenMs = WatermarkInput.NONE;
+
+    /** An extracted time that no held record precedes. */
+    private long safeMs = WatermarkInput.NONE;
+
+    // The next such time, as soon as nothing up to this timestamp is held.
+    private long nextSafeMs = WatermarkInput.NONE;
+    private long nextWrittenMs = WatermarkInput.NONE;
+
+    /** False while the greatest extracted time is that of an earlier run, whose timestamps in the log are unknown. */
+    private boolean isCurrent;
+
+    /** Called when a record has been processed that has the greatest extracted time so far. */
+    public void onAdvanced() {
+        isCurrent = true;
+    }
+
+    public void onRead(long logTimestampMs) {
+        writtenMs = Math.max(writtenMs, logTimestampMs);
+    }
+
+    /**
+     * Returns the time that the reader must not pass, or {@link HeldTimes#NOTHING}.
+     *
+     * @param heldMs the oldest timestamp that the writers hold
+     * @param extractedMs the greatest time of the processed records
+     */
+    public long translate(long heldMs, long extractedMs) {
+        isCurrent |= heldMs == HeldTimes.NOTHING || extractedMs == WatermarkInput.NONE;
+        if (!isCurrent) {
+            return WatermarkInput.NONE;
+        }
+        if (heldMs > nextWrittenMs) {
+            safeMs = nextSafeMs;
+            nextSafeMs = extractedMs;
+            nextWrittenMs = writtenMs;
+        }
+        // A partition whose records all precede the held ones must not keep the time of later tasks back.
+        return heldMs > writtenMs ? heldMs : safeMs;
+    }
+}

@@ -1,0 +1,151 @@
+package io.splashdam.streams;
+
+import static io.splashdam.streams.Rig.catchUp;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
+import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Where the order of time needs a choice or cannot be kept, the application says so instead of giving other results. */
+class KeptOrRefusedOrderIT {
+    private final Rig rig;
+
+    KeptOrRefusedOrderIT(@TempDir Path temp) {
+        rig = new Rig(temp);
+        rig.create("rows", "own");
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private static KTable<String, String> byForeignKey(StreamsBuilder builder) {
+        return builder.<String, String>stream("rows")
+                .groupByKey()
+                .reduce(String::concat)
+                .join(builder.<String, String>table("own"), value -> value, String::concat);
+    }
+
+    @Test
+    void foreignKeyJoinSharesItsTasksIfOnlyItsFinalRowsCount() throws Exception {
+        catchUp(rig.start(
+                Mode.MEMBER, builder -> byForeignKey(builder).toStream().to("out"), "exchange", "packed"));
+    }
+
+    @Test
+    void observedForeignKeyJoinRefusesAPackedExchange() throws Exception {
+        expectRefusal(
+                builder -> builder.<String, String>stream("in")
+                        .join(byForeignKey(builder), String::concat)
+                        .to("out"),
+                "exchange",
+                "packed",
+                "exchange=local");
+    }
+
+    @Test
+    void ownTopicMustNotLeadBackToItsTasks() throws Exception {
+        expectRefusal(
+                builder -> {
+                    KStream<String, String> in = builder.stream("in");
+                    in.to("own");
+                    in.join(builder.<String, String>table("own"), String::concat)
+                            .to("out");
+                },
+                "exchange",
+                "packed",
+                "topic own leads back");
+    }
+
+    @Test
+    void partitionerOfTheProducerDoesNotSilentlyEndTheOrder() throws Exception {
+        expectRefusal(
+                builder -> builder.stream("in").repartition().toTable(),
+                "partitioner.ignore.keys",
+                "true",
+                "exchange=topic");
+    }
+
+    private void expectRefusal(Consumer<StreamsBuilder> topology, String key, String value, String text)
+            throws InterruptedException {
+        assertThatThrownBy(() -> rig.start(Mode.MEMBER, topology, key, value))
+                .hasMessageContainingAll(text, "processing.order=arrival");
+
+        catchUp(rig.start(Mode.MEMBER, topology, key, value, "processing.order", "arrival"));
+    }
+
+    @Test
+    void chosenTopicIsRefusedBeforeItsFirstRecordIfItsReaderNeedsOrder() throws Exception {
+        rig.lines.writeByKey("in", "k", "own", 1);
+
+        KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> {
+                    builder.<String, String>stream("in").mapValues(String::trim).to((key, value, context) -> value);
+                    builder.<String, String>stream("own").groupByKey().reduce(String::concat);
+                },
+                "processing.exception.handler",
+                LogAndContinueProcessingExceptionHandler.class);
+
+        assertThat(Rig.failureOf(app)).hasMessageContainingAll("chosen topic own", "split()");
+        assertThat(rig.lines.values("own")).isEmpty();
+    }
+
+    @Test
+    void recordMeetsTheSameRowBeforeAndBehindACall() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            rig.lines.writeByKey("rows", "k", "" + i, i);
+            rig.lines.writeByKey("in", "k", "v", i);
+        }
+        Executor later = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
+
+        catchUp(rig.start(Mode.EMBEDDED, builder -> {
+            KTable<String, String> rows = builder.table("rows");
+            builder.<String, String>stream("in")
+                    .join(rows, String::concat)
+                    .<String>mapAsync(
+                            (key, value, call) -> CompletableFuture.supplyAsync(() -> value, later), Async.ordered())
+                    .join(rows, String::concat)
+                    .to("out");
+        }));
+
+        assertThat(rig.lines.values("out")).containsExactly("v00", "v11", "v22");
+    }
+
+    @Test
+    void joinDeletesARowThatBothTablesDeleteInOneCommit() throws Exception {
+        Consumer<StreamsBuilder> topology = builder -> present(builder, "in")
+                .join(present(builder, "rows"), String::concat)
+                .toStream()
+                .mapValues(value -> "" + value)
+                .to("out");
+
+        for (String value : List.of("a", "deleted")) {
+            rig.lines.writeByKey("in", "k", value, 1);
+            rig.lines.writeByKey("rows", "k", value, 1);
+            try (KafkaStreams app = rig.start(Mode.EMBEDDED, topology, "commit.interval.ms", 1_000)) {
+                catchUp(app);
+            }
+        }
+
+        assertThat(rig.lines.values("out")).startsWith("aa").endsWith("null");
+    }
+
+    private static KTable<String, String> present(StreamsBuilder builder, String topic) {
+        return builder.<String, String>table(topic).filter((key, value) -> !value.equals("deleted"));
+    }
+}
