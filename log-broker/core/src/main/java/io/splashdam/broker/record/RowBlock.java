@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   block  "splashdam-rows" kind:1 ( row* | writer ( stamp row )* )
- *   stamp  count  difference-to-the-previous-stamp*      the position and the time of the row
+ *   stamp  length bytes      the position and the time of the row, which only applications read
  *   row    timestamp-delta  length key  length value  count ( length name  length value )*
  * </pre>
  *
@@ -32,8 +32,7 @@ public final class RowBlock {
     private final int end;
     private final Kind kind;
     private final long writer;
-    private long[] stamp = {};
-    private int stampLength;
+    private int stampAt;
     private int rows;
     private long timestampMs;
     private int keyAt;
@@ -49,8 +48,8 @@ public final class RowBlock {
         ROWS_WITHOUT_VALUES(2),
 
         /** Like {@link #ROWS}, of one task and with their positions (ADR 97). */
-        ORDERED_ROWS(4),
-        ORDERED_ROWS_WITHOUT_VALUES(5);
+        ORDERED_ROWS(6),
+        ORDERED_ROWS_WITHOUT_VALUES(7);
 
         private final byte id;
 
@@ -126,14 +125,9 @@ public final class RowBlock {
         return writer;
     }
 
-    /** Returns an array that begins with the numbers of the row's stamp. It is valid until the next row. */
-    public long[] stamp() {
-        return stamp;
-    }
-
-    /** Returns how many numbers the stamp of the row has. */
-    public int stampLength() {
-        return stampLength;
+    /** Returns the position of the row's stamp in the array of the block. */
+    public int stampAt() {
+        return stampAt;
     }
 
     /** Moves to the next row. Returns false if there is none. */
@@ -145,7 +139,7 @@ public final class RowBlock {
             throw new MalformedBatchException("Expected at most " + MAX_ROWS + " rows in a block, but found more");
         }
         if (kind.hasPositions()) {
-            readStamp();
+            stampAt = reader.skip(reader.readLength());
         }
         timestampMs += reader.readLong();
         keyLength = reader.readNullableLength();
@@ -155,18 +149,6 @@ public final class RowBlock {
         int count = reader.readLength();
         headers = count == 0 ? List.of() : readHeaders(count);
         return true;
-    }
-
-    private void readStamp() {
-        int length = reader.readLength();
-        if (length > end - reader.position()) {
-            throw new MalformedBatchException("Expected a stamp within its block, but it has " + length + " numbers");
-        }
-        stamp = length > stamp.length ? Arrays.copyOf(stamp, length) : stamp;
-        for (int i = 0; i < length; i++) {
-            stamp[i] = (i < stampLength ? stamp[i] : 0) + reader.readLong();
-        }
-        stampLength = length;
     }
 
     private List<RecordHeader> readHeaders(int count) {

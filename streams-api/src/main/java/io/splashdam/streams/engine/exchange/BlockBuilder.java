@@ -23,7 +23,8 @@ final class BlockBuilder {
     /** The stamp of the next row, which its task changes. Null if rows have none. */
     private final @Nullable Stamp stamp;
 
-    private final Position lastStamp = new Position();
+    private final Stamp lastStamp = new Stamp(new Position());
+    private final ByteSink stampBytes = new ByteSink(32);
     private long lastTimestampMs;
     private int rows;
 
@@ -47,7 +48,8 @@ final class BlockBuilder {
 
     /** Returns a size that a row does not exceed in a block. */
     long maxBytesOf(Row serialized) {
-        long size = MAX_NUMBER_BYTES * (stamp == null ? 1L : 2L + stamp.length())
+        long size = MAX_NUMBER_BYTES
+                + (stamp == null ? 0L : MAX_LENGTH_BYTES + stamp.maxBytes())
                 + 3L * MAX_LENGTH_BYTES
                 + serialized.key().length()
                 + serialized.value().length();
@@ -61,14 +63,10 @@ final class BlockBuilder {
 
     BlockBuilder add(Row serialized) {
         if (stamp != null) {
-            bytes.writeVarlong(stamp.length());
-            for (int i = 0; i < stamp.length(); i++) {
-                bytes.writeVarlong(stamp.number(i) - lastStamp.number(i));
-            }
-            lastStamp.clear();
-            for (int i = 0; i < stamp.length(); i++) {
-                lastStamp.append(stamp.number(i));
-            }
+            stampBytes.clear();
+            stamp.write(lastStamp, stampBytes);
+            bytes.writeVarlong(stampBytes.size());
+            bytes.write(stampBytes.array(), 0, stampBytes.size());
         }
         bytes.writeVarlong(serialized.timestampMs() - lastTimestampMs);
         lastTimestampMs = serialized.timestampMs();

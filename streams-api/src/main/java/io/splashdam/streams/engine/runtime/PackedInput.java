@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.Stamp;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -27,9 +28,10 @@ final class PackedInput implements Lane.Part {
     private int firstRow;
     private long skippedRow;
 
-    // The stamp of a row is in the numbers from its start to that of the next row.
-    private long[] numbers = {};
-    private int[] starts = {0};
+    // The stamps are decoded one after the other, when their rows are next.
+    private ByteBuffer stamps = ByteBuffer.allocate(0);
+    private int[] stampsAt = new int[1];
+    private int decodedStamps;
 
     PackedInput(TaskInput input) {
         this.input = input;
@@ -103,6 +105,8 @@ final class PackedInput implements Lane.Part {
                     + ", but the topology now reads values; let the earlier topology process them first");
         } else {
             into.borrow(records.values().bytes());
+            stamps = ByteBuffer.wrap(records.values().bytes());
+            decodedStamps = 0;
             while (block.nextRow()) {
                 addStamp(block, into.count());
                 addRow(block, into);
@@ -111,14 +115,10 @@ final class PackedInput implements Lane.Part {
     }
 
     private void addStamp(RowBlock block, int row) {
-        if (row + 1 == starts.length) {
-            starts = Arrays.copyOf(starts, 2 * starts.length);
+        if (row == stampsAt.length) {
+            stampsAt = Arrays.copyOf(stampsAt, 2 * row);
         }
-        starts[row + 1] = starts[row] + block.stampLength();
-        if (numbers.length < starts[row + 1]) {
-            numbers = Arrays.copyOf(numbers, 2 * starts[row + 1]);
-        }
-        System.arraycopy(block.stamp(), 0, numbers, starts[row], block.stampLength());
+        stampsAt[row] = block.stampAt();
     }
 
     private static void addRow(RowBlock block, RecordBatch into) {
@@ -154,7 +154,12 @@ final class PackedInput implements Lane.Part {
 
     @Override
     public boolean readStamp(int index, Stamp into) {
-        into.set(numbers, starts[index], starts[index + 1]);
+        if (decodedStamps == 0) {
+            into.clear();
+        }
+        while (decodedStamps <= index) {
+            into.read(stamps.position(stampsAt[decodedStamps++]));
+        }
         return true;
     }
 

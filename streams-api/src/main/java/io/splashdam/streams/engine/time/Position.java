@@ -62,20 +62,25 @@ public final class Position implements Comparable<Position> {
     }
 
     public Position set(Position other) {
-        return set(other.numbers, 0, other.length);
-    }
-
-    /** Copies the numbers from {@code from} to {@code to} (exclusive). */
-    public Position set(long[] source, int from, int to) {
-        length = to - from;
-        if (numbers.length < length) {
-            numbers = new long[2 * length];
-        }
+        setLength(other.length);
         // A loop is faster than System.arraycopy for so few numbers.
         for (int i = 0; i < length; i++) {
-            numbers[i] = source[from + i];
+            numbers[i] = other.numbers[i];
         }
         return this;
+    }
+
+    /** Removes numbers from the end, or appends zeros. */
+    Position setLength(int count) {
+        while (length < count) {
+            append(0);
+        }
+        length = count;
+        return this;
+    }
+
+    void add(int index, long difference) {
+        numbers[index] += difference;
     }
 
     public Position copy() {
@@ -84,7 +89,7 @@ public final class Position implements Comparable<Position> {
 
     /** Returns a copy without the path. It precedes everything that is derived from the same source record. */
     public Position sourceRecord() {
-        return new Position().set(numbers, 0, Math.min(length, SOURCE_RECORD_LENGTH));
+        return copy().setLength(Math.min(length, SOURCE_RECORD_LENGTH));
     }
 
     /** Returns the position of a source record that directly follows all that is derived from this one. */

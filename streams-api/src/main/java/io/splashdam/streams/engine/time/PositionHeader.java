@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Writes and reads the last header of a record in a topic of the user that a later part of the pipeline reads.
  *
  * <pre>
- *   splashdam.position   version:1  writer  number*      zig-zag varints; the numbers of a {@link Stamp}
+ *   splashdam.position   version:1  writer  stamp      a zig-zag varint, and a {@link Stamp}
  * </pre>
  */
 public final class PositionHeader {
@@ -22,7 +22,7 @@ public final class PositionHeader {
     public static final long NO_WRITER = 0;
 
     private static final String KEY = "splashdam.position";
-    private static final byte VERSION = 1;
+    private static final byte VERSION = 2;
 
     private PositionHeader() {}
 
@@ -31,9 +31,7 @@ public final class PositionHeader {
         buffer.clear();
         buffer.writeByte(VERSION);
         buffer.writeVarlong(writer);
-        for (int i = 0; i < stamp.length(); i++) {
-            buffer.writeVarlong(stamp.number(i));
-        }
+        stamp.write(new Stamp(new Position()), buffer);
         Header added = new RecordHeader(KEY, Arrays.copyOf(buffer.array(), buffer.size()));
         if (headers.isEmpty()) {
             return List.of(added);
@@ -68,11 +66,8 @@ public final class PositionHeader {
         try {
             ByteBuffer bytes = ByteBuffer.wrap(value).position(1);
             long writer = Varlongs.read(bytes);
-            into.setTimes(Varlongs.read(bytes), Stamp.decodeHeld(Varlongs.read(bytes)));
-            into.position().clear();
-            while (bytes.hasRemaining()) {
-                into.position().append(Varlongs.read(bytes));
-            }
+            into.clear();
+            into.read(bytes);
             return writer;
         } catch (BufferUnderflowException e) {
             return NO_WRITER;

@@ -1,17 +1,25 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.state.ByteSink;
+import java.nio.ByteBuffer;
+
 /**
  * What a record takes to the next task: its position, and the time of its writer, which holds for this record and all
- * later ones. A block or a header stores it as a list of numbers.
+ * later ones. A block stores the differences to the previous stamp, and a header those to a new one.
  *
  * <pre>
- *   watermark  oldest-held  position*
+ *   changed  watermark?  oldest-held?  length?  number-of-position*      zig-zag varints; changed has a bit for each
  * </pre>
  *
  * <p>Mutable, and owned by one thread.
  */
 public final class Stamp {
-    private static final int TIMES = 2;
+    private static final int WATERMARK = 1;
+    private static final int HELD = 2;
+    private static final int LENGTH = 4;
+
+    /** Protects against damaged stamps. A position has two numbers for each topic that its record has passed. */
+    private static final int MAX_LENGTH = 1 << 16;
 
     private final Position position;
     private long watermarkMs = WatermarkInput.NONE;
@@ -36,10 +44,73 @@ public final class Stamp {
         heldMs = ofHeldMs;
     }
 
-    /** Reads the numbers from {@code from} to {@code to} (exclusive). */
-    public void set(long[] numbers, int from, int to) {
-        setTimes(numbers[from], decodeHeld(numbers[from + 1]));
-        position.set(numbers, from + TIMES, to);
+    /** Makes this stamp equal to a new one. */
+    public void clear() {
+        setTimes(WatermarkInput.NONE, HeldTimes.NOTHING);
+        position.clear();
+    }
+
+    /** Returns a size that {@link #write} does not exceed. */
+    public int maxBytes() {
+        return 10 * (4 + position.length());
+    }
+
+    /** Writes the differences to another stamp, which becomes equal to this one. */
+    public void write(Stamp previous, ByteSink into) {
+        Position before = previous.position;
+        long changed = (watermarkMs != previous.watermarkMs ? WATERMARK : 0)
+                | (heldMs != previous.heldMs ? HELD : 0)
+                | (position.length() != before.length() ? LENGTH : 0);
+        before.setLength(position.length());
+        for (int i = 0; i < position.length(); i++) {
+            changed |= position.number(i) != before.number(i) ? bit(i) : 0;
+        }
+        into.writeVarlong(changed);
+        if ((changed & WATERMARK) != 0) {
+            into.writeVarlong(watermarkMs - previous.watermarkMs);
+        }
+        if ((changed & HELD) != 0) {
+            into.writeVarlong(encodeHeld(heldMs) - encodeHeld(previous.heldMs));
+        }
+        if ((changed & LENGTH) != 0) {
+            into.writeVarlong(position.length());
+        }
+        for (int i = 0; i < position.length(); i++) {
+            if ((changed & bit(i)) != 0) {
+                long difference = position.number(i) - before.number(i);
+                into.writeVarlong(difference);
+                before.add(i, difference);
+            }
+        }
+        previous.setTimes(watermarkMs, heldMs);
+    }
+
+    /**
+     * Applies the differences that {@link #write} has written.
+     *
+     * @throws java.nio.BufferUnderflowException if they are incomplete
+     */
+    public void read(ByteBuffer bytes) {
+        long changed = Varlongs.read(bytes);
+        if ((changed & WATERMARK) != 0) {
+            watermarkMs += Varlongs.read(bytes);
+        }
+        if ((changed & HELD) != 0) {
+            heldMs = decodeHeld(encodeHeld(heldMs) + Varlongs.read(bytes));
+        }
+        if ((changed & LENGTH) != 0) {
+            position.setLength(Math.floorMod(Varlongs.read(bytes), MAX_LENGTH));
+        }
+        for (int i = 0; i < position.length(); i++) {
+            if ((changed & bit(i)) != 0) {
+                position.add(i, Varlongs.read(bytes));
+            }
+        }
+    }
+
+    /** Returns the bit for a number of the position. The last bit stands for all further numbers. */
+    private static long bit(int index) {
+        return 8L << Math.min(index, 60);
     }
 
     public Position position() {
@@ -52,13 +123,5 @@ public final class Stamp {
 
     public long heldMs() {
         return heldMs;
-    }
-
-    public int length() {
-        return TIMES + position.length();
-    }
-
-    public long number(int index) {
-        return index == 0 ? watermarkMs : index == 1 ? encodeHeld(heldMs) : position.number(index - TIMES);
     }
 }
