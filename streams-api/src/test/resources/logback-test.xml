@@ -4,5 +4,7 @@
     <target>System.err</target>
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} - %msg%n</pattern></encoder>
   </appender>
+  <!-- Kafka Streams logs each late record. -->
+  <logger name="org.apache.kafka.streams" level="ERROR"/>
   <root level="WARN"><appender-ref ref="STDERR"/></root>
 </configuration>

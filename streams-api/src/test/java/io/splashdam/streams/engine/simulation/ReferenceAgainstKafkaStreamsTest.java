@@ -1,0 +1,119 @@
+package io.splashdam.streams.engine.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.simulation.QuietLogging;
+import io.splashdam.streams.ApacheLoader;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.Random;
+import java.util.SplittableRandom;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.TopologyTestDriver;
+import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the {@link Reference} against the test driver of Apache's Kafka Streams, with one partition and without caches. */
+@ExtendWith(QuietLogging.class)
+class ReferenceAgainstKafkaStreamsTest {
+    private static final int FIRST = Integer.getInteger("reference.first", 0);
+
+    private final ApacheLoader apache = new ApacheLoader(OperatorTree.class, Values.class, PauseDetector.class);
+
+    @TempDir
+    Path state;
+
+    @Test
+    void someTopologiesHaveTheSameResults() throws Exception {
+        compare(40);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyTopologiesHaveTheSameResults() throws Exception {
+        compare(2_000);
+    }
+
+    private void compare(int defaultCount) throws Exception {
+        List<String> failures = new ArrayList<>();
+        int records = 0;
+        for (int seed = FIRST; seed < FIRST + Integer.getInteger("reference.seeds", defaultCount); seed++) {
+            Pipeline pipeline = pipeline(OperatorTree.topology(random(seed)).snapshot());
+            List<SourceRecord> input = input(pipeline, seed);
+            List<Message> expected = runKafkaStreams(seed, input);
+            records += expected.size();
+            try {
+                Reference.run(pipeline, input).expectEqualTo(Results.of(pipeline, topic -> expected));
+            } catch (AssertionError e) {
+                failures.add("%n-Dreference.seeds=1 -Dreference.first=%d: %s".formatted(seed, e.getMessage()));
+            }
+        }
+        System.out.println("compared " + records + " records with those of Kafka Streams");
+        assertThat(failures).isEmpty();
+        assertThat(records).isPositive();
+    }
+
+    private static Random random(int seed) {
+        return new Random(new SplittableRandom(seed).nextLong());
+    }
+
+    private static Pipeline pipeline(ProcessorTopology topology) {
+        Pipeline pipeline = new Pipeline();
+        pipeline.applications().put("app", topology);
+        pipeline.partitions().put("out", 1);
+        pipeline.outputs().put("out", Pipeline.Kind.STREAM);
+        for (String topic : topology.sourceTopics()) {
+            pipeline.partitions().put(topic, 1);
+            if (!topic.startsWith("own")) {
+                pipeline.inputs().put(topic, topic.startsWith("table") ? Pipeline.Kind.TABLE : Pipeline.Kind.STREAM);
+            }
+        }
+        return pipeline;
+    }
+
+    /** Returns random records, and a last one for each topic that closes the windows. */
+    private static List<SourceRecord> input(Pipeline pipeline, int seed) {
+        List<SourceRecord> input = new ArrayList<>(
+                RandomInput.of(pipeline, random(~seed), false, seed % 4 * OperatorTree.MAX_DISORDER_MS / 3));
+        long timeMs = 1_000_000;
+        for (String topic : pipeline.inputs().keySet()) {
+            timeMs += RandomInput.TICK_MS;
+            input.add(new SourceRecord(new TopicPartition(topic, 0), timeMs, Message.of(timeMs, "k0", "last")));
+        }
+        return input;
+    }
+
+    private List<Message> runKafkaStreams(int seed, List<SourceRecord> input) throws Exception {
+        Properties settings = new Properties();
+        settings.put("application.id", "app");
+        settings.put("state.dir", state.toString());
+        settings.put("default.key.serde", Serdes.StringSerde.class);
+        settings.put("default.value.serde", Serdes.StringSerde.class);
+        settings.put("statestore.cache.max.bytes", 0);
+        settings.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
+        settings.put(StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION, 0L);
+        try (var driver = new TopologyTestDriver(apache.topology(random(seed)), settings)) {
+            for (SourceRecord record : input) {
+                Message message = record.message();
+                driver.createInputTopic(record.partition().topic(), new StringSerializer(), new StringSerializer())
+                        .pipeInput(message.keyText(), message.valueText(), message.timestampMs());
+            }
+            return driver
+                    .createOutputTopic("out", new StringDeserializer(), new StringDeserializer())
+                    .readRecordsToList()
+                    .stream()
+                    .map(record -> Message.of(record.timestamp(), record.key(), record.value()))
+                    .toList();
+        }
+    }
+}
