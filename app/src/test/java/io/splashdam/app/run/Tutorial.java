@@ -1,5 +1,6 @@
 package io.splashdam.app.run;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.Main;
@@ -8,8 +9,18 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,13 +28,21 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** Does what docs/tutorial.md says, in a copy of {@code samples/starter}. */
-final class Tutorial {
-    static final Path STARTER = Path.of("../samples/starter");
-    private static final Path PAGE = Path.of("../docs/tutorial.md");
+public final class Tutorial {
+    /** The lines of {@code reports.csv}, including its header. */
+    public static final int LINES = 1_708;
+
+    /** The tests run in {@code app} or in {@code tests/cluster}. */
+    private static final Path ROOT = Path.of(Files.exists(Path.of("../samples")) ? ".." : "../..");
+
+    static final Path STARTER = ROOT.resolve("samples/starter");
+    private static final Path PAGE = ROOT.resolve("docs/tutorial.md");
 
     private final Path project;
+    private final List<String> reports = Files.readAllLines(STARTER.resolve("input/reports.csv"));
+    private int writtenLines;
 
-    Tutorial(Path project) throws IOException {
+    public Tutorial(Path project) throws IOException, SQLException {
         this.project = project;
         for (Path file : files(STARTER)) {
             Path copy = project.resolve(STARTER.relativize(file).toString());
@@ -31,6 +50,8 @@ final class Tutorial {
             Files.copy(file, copy);
         }
         compile();
+        Files.writeString(project.resolve("input/reports.csv"), "");
+        sql(Files.readString(project.resolve("tables.sql")));
     }
 
     static List<Path> files(Path directory) throws IOException {
@@ -83,6 +104,11 @@ final class Tutorial {
     /** Starts a command that is on the page. Its ports are replaced with free ones. */
     Process start(String command) throws IOException {
         assertThat(String.join("", blocks("console"))).contains("$ splashdam " + command + "\n");
+        return startAny(command);
+    }
+
+    /** Starts a command that need not be on the page. */
+    public Process startAny(String command) throws IOException {
         List<String> words = JavaCommand.of(Main.class);
         words.addAll(List.of(command.replaceAll(" \\d{4}\\b", " 0").split(" ")));
         return new ProcessBuilder(words)
@@ -105,7 +131,59 @@ final class Tutorial {
     }
 
     /** Returns what the last command has printed so far. */
-    String output() throws IOException {
+    public String output() throws IOException {
         return Files.readString(project.resolve("output"));
+    }
+
+    int writtenLines() {
+        return writtenLines;
+    }
+
+    /** Appends the next lines of the starter's reports to the input file, which is empty at first. */
+    public void writeReportsUpTo(int line) throws IOException {
+        Files.write(project.resolve("input/reports.csv"), reports.subList(writtenLines, line), APPEND);
+        writtenLines = line;
+    }
+
+    /** Compares the tables with a calculation from the lines that have been written. */
+    public void expectSums(Duration window) throws SQLException {
+        Map<String, DoubleSummaryStatistics> periods = new HashMap<>();
+        Map<String, Integer> totals = new HashMap<>();
+        for (String line : reports.subList(1, writtenLines)) {
+            String[] fields = line.split(",", -1);
+            if (fields[4].equals("earthquake")) {
+                long time = Instant.parse(fields[1]).getEpochSecond();
+                periods.computeIfAbsent(
+                                fields[3] + " " + (time - time % window.toSeconds()),
+                                key -> new DoubleSummaryStatistics())
+                        .accept(Double.parseDouble(fields[2]));
+                totals.merge(fields[3], 1, Integer::sum);
+            }
+        }
+        assertThat(sql("SELECT SUM(quakes) FROM periods"))
+                .containsExactly(Integer.toString(
+                        totals.values().stream().mapToInt(Integer::intValue).sum()));
+        assertThat(sql("SELECT CONCAT_WS(' ', network, CAST(EXTRACT(EPOCH FROM starts) AS BIGINT), quakes,"
+                        + " CAST(strongest * 100 AS INT)) FROM periods"))
+                .containsExactlyInAnyOrderElementsOf(periods.entrySet().stream()
+                        .map(period -> period.getKey() + " " + period.getValue().getCount() + " "
+                                + Math.round(period.getValue().getMax() * 100))
+                        .toList());
+        assertThat(sql("SELECT network || '=' || quakes FROM totals WHERE name <> ''"))
+                .containsExactlyInAnyOrderElementsOf(
+                        totals.entrySet().stream().map(Object::toString).toList());
+    }
+
+    /** Runs a statement, and returns the first column of its result. */
+    List<String> sql(String text) throws SQLException {
+        List<String> rows = new ArrayList<>();
+        try (Connection connection = DriverManager.getConnection("jdbc:h2:" + project.resolve("quakes"));
+                Statement statement = connection.createStatement();
+                ResultSet found = statement.execute(text) ? statement.getResultSet() : null) {
+            while (found != null && found.next()) {
+                rows.add(found.getString(1));
+            }
+        }
+        return rows;
     }
 }
