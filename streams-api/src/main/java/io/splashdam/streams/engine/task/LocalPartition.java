@@ -75,6 +75,11 @@ public final class LocalPartition {
         readOffsets[row] = readOffset;
         if (cycle != null) {
             cycle.add(this);
+            // One row of a foreign-key join can cause more responses than fit into memory.
+            if (pending.sizeBytes() > MAX_BYTES) {
+                cycle.remove(this);
+                deliver();
+            }
             return;
         }
         if (isDeliveredAtOnce) {

@@ -30,6 +30,11 @@ final class ReturningRecords {
         queue.add(partition);
     }
 
+    /** Forgets the records of a partition that delivers them itself. */
+    void remove(LocalPartition partition) {
+        queue.removeIf(partition::equals);
+    }
+
     /** Delivers all records, including those that their readers add. */
     void deliver() {
         while (!queue.isEmpty()) {

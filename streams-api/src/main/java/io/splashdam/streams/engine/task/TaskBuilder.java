@@ -374,6 +374,10 @@ public final class TaskBuilder {
 
     /** A reader waits only for the writers that the plan knows. */
     private void expectNoOrderedReader(SinkNode sink, String topic) {
+        // With watermarks, an application has a plan although it has given up the order.
+        if ("arrival".equals(environment.serdes().appConfigs().get("processing.order"))) {
+            return;
+        }
         order.orderedReader(part.id(), topic).ifPresent(reader -> {
             throw new OperatorFailure(
                     sink.name(),

@@ -43,7 +43,8 @@ public final class ExtractedHold {
     public long translate(long heldMs, long extractedMs) {
         isCurrent |= heldMs == HeldTimes.NOTHING || extractedMs == WatermarkInput.NONE;
         if (!isCurrent) {
-            return WatermarkInput.NONE;
+            // A partition without records in this run has overtaken nothing further.
+            return writtenMs == WatermarkInput.NONE ? heldMs : WatermarkInput.NONE;
         }
         if (heldMs > nextWrittenMs) {
             safeMs = nextSafeMs;

@@ -138,7 +138,8 @@ public final class OrderPlan {
         String inLog = reader.application().logTopic(topic);
         if (graph.leadsBack(inLog, reader)) {
             gaps.add("the records of " + topic
-                    + " lead back to their tasks. Set exchange=local, which has one active instance");
+                    + " lead back to their tasks. Start a single instance with exchange=local, and then remove the setting,"
+                    + " so that further instances stand by");
         } else if (awaitedWriters.containsKey(topic)) {
             return;
         } else if (graph.cycle(reader).stream().anyMatch(this::hasLoop)) {
