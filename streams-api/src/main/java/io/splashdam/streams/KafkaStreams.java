@@ -540,6 +540,7 @@ public class KafkaStreams implements AutoCloseable {
      * Closes all windows and forwards everything that waits for time to advance, as if the input had ended. This
      * includes suppressed changes and the unmatched records of left and outer joins. It should follow {@link
      * #awaitCaughtUp}. If several instances share the tasks, each of them has to call it, and they wait for each other.
+     * An instance that stands by waits for the active one.
      *
      * <p>The windows remain closed, so that records for them are late in a later run. They are not closed while
      * a delay or retry before them holds records.

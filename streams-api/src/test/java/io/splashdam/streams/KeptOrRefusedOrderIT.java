@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -103,6 +109,68 @@ class KeptOrRefusedOrderIT {
 
         assertThat(Rig.failureOf(app)).hasMessageContainingAll("chosen topic own", "split()");
         assertThat(rig.lines.values("own")).isEmpty();
+    }
+
+    @Test
+    void chosenTopicIsAllowedInTheOrderOfArrival() throws Exception {
+        rig.lines.writeByKey("in", "k", "own", 1);
+        catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> {
+                    builder.stream("in", Consumed.<String, String>as("marked").withWatermarks(Watermarks.ascending()))
+                            .to((key, value, context) -> value);
+                    builder.<String, String>stream("own").groupByKey().reduce(String::concat);
+                },
+                "processing.order",
+                "arrival"));
+
+        assertThat(rig.lines.values("own")).containsExactly("own");
+    }
+
+    @Test
+    void standbyReportsTheEndOfTheInputOnlyWhenTheWindowsAreClosed(@TempDir Path other) throws Exception {
+        Consumer<StreamsBuilder> topology = builder -> builder.<String, String>stream("in")
+                .leftJoin(byForeignKey(builder), (value, row) -> value)
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(1)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .reduce(String::concat)
+                .toStream((key, value) -> key.key())
+                .to("out");
+        rig.lines.writeByKey("in", "k", "a", 1);
+        KafkaStreams active = rig.start(Mode.MEMBER, topology);
+        catchUp(active);
+        KafkaStreams standby = rig.start(Mode.MEMBER, topology, "state.dir", other.toString());
+        catchUp(standby);
+
+        assertThat(standby.endInput(Duration.ofMillis(100))).isFalse();
+        assertThat(active.endInput(Rig.TIMEOUT)).isTrue();
+        assertThat(standby.endInput(Rig.TIMEOUT)).isTrue();
+
+        rig.lines.writeByKey("in", "k", "b", 60_000);
+        catchUp(active);
+        active.close();
+        assertThat(standby.endInput(Rig.TIMEOUT)).isTrue();
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("a", "b"));
+    }
+
+    @Test
+    void onlyALocalExchangeKeepsAnApplicationFromWaitingForTheResponsesOfAnother() {
+        StreamsBuilder client = new StreamsBuilder();
+        KStream<String, String> in = client.stream("in");
+        in.to("requests");
+        in.repartition()
+                .join(client.<String, String>table("responses"), String::concat)
+                .to("out");
+        StreamsBuilder server = new StreamsBuilder();
+        server.stream("requests").to("responses");
+        var both = List.of(
+                new OrderPlan.Application("client", client.build()),
+                new OrderPlan.Application("server", server.build()));
+
+        assertThat(new OrderPlan("client", true, both).gaps()).hasSize(1);
+        assertThat(new OrderPlan("client", false, both).gaps()).isEmpty();
+        assertThat(new OrderPlan("server", true, both).gaps()).isEmpty();
     }
 
     @Test

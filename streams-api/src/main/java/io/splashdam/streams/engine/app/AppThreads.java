@@ -213,7 +213,9 @@ public final class AppThreads {
                     app, planned().groups().stream().flatMap(List::stream).toList(), sink -> false);
             endOfInput = end;
         }
-        return end.run(members == null ? null : layout, timeout);
+        return election != null
+                ? end.runElected(Objects.requireNonNull(layout), timeout)
+                : end.run(members == null ? null : layout, timeout);
     }
 
     /** Returns {@link Election#activeServer}, which is null without an election. Thread-safe. */

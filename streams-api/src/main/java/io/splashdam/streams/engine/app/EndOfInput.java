@@ -98,6 +98,40 @@ public final class EndOfInput {
         }
     }
 
+    /** Like {@link #run}, if one instance is elected. The others wait for its marks, and take over if it fails. */
+    boolean runElected(GroupLayout layout, Duration timeout) throws InterruptedException {
+        deadlineNs = Lifecycle.deadlineNs(timeout);
+        try {
+            while (!endIfActive(layout)) {
+                if (!app.started().hasAllTasks()
+                        && EndMarks.areAllSet(
+                                app.context().logClient(),
+                                app.context().applicationId(),
+                                app.started().topology().sourceTopics())) {
+                    break;
+                }
+                pause("the active instance has not ended its input. Each instance has to call endInput");
+            }
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        }
+    }
+
+    private boolean endIfActive(GroupLayout layout) throws InterruptedException, TimeoutException {
+        if (!app.started().hasAllTasks()) {
+            return false;
+        }
+        if (!runAlone()) {
+            throw new TimeoutException();
+        }
+        return onThreads(engine -> {
+            boolean isMarked = engine.endInput(layout.tasks(), "", EndMarks.ALL);
+            engine.onInputEnded();
+            return isMarked;
+        });
+    }
+
     private boolean runAlone() throws InterruptedException, TimeoutException {
         for (; next < steps.size(); next++) {
             Step step = steps.get(next);

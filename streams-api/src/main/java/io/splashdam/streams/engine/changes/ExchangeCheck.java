@@ -83,7 +83,10 @@ final class ExchangeCheck {
             throw new StartFailure("Application " + applicationId
                     + " has processing.order=time, but would get exchange=topic, with which a backlog can make"
                     + " records late. That is the default with interceptors, a client supplier or partitioner.class, and in the jar that replaces Kafka Streams."
-                    + " Set exchange=packed, whose clients see blocks of records, or processing.order=arrival");
+                    + (logClient.hasOwnPartitioner()
+                            ? " Replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner"
+                            : " Set exchange=packed, whose clients see blocks of records")
+                    + ", or set processing.order=arrival");
         }
         // If neither keeps it, the refusal of the local exchange names a topic that the user can replace.
         return Stream.of(byDefault, Exchange.PACKED)

@@ -3,8 +3,13 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Copartitioning {
     private final Map<String, Integer> required = new HashMap<>();
+    private final List<Copartition> groups = new ArrayList<>();
 
     /**
      * @param partitionCount returns the number of partitions of a topic, or -1 if it does not exist; missing topics are
@@ -32,6 +38,7 @@ final class Copartitioning {
             }
         }
         for (Copartition copartition : topology.copartitions()) {
+            addToGroups(copartition);
             String first = null;
             int count = 0;
             for (String topic : copartition.topics()) {
@@ -57,6 +64,35 @@ final class Copartitioning {
                     require(copartition, topic, topology, count, first);
                 }
             }
+        }
+        for (Copartition group : groups) {
+            group.topics().stream()
+                    .filter(required::containsKey)
+                    .findFirst()
+                    .ifPresent(first -> group.topics()
+                            .forEach(topic -> require(group, topic, topology, required.getOrDefault(first, 0), first)));
+        }
+    }
+
+    /** If a is joined with b, and b with c, all three need the same number of partitions. */
+    private void addToGroups(Copartition joined) {
+        Set<String> topics = new LinkedHashSet<>(joined.topics());
+        List<Copartition> overlapping = groups.stream()
+                .filter(group -> !Collections.disjoint(group.topics(), topics))
+                .toList();
+        overlapping.forEach(group -> topics.addAll(group.topics()));
+        groups.removeAll(overlapping);
+        groups.add(new Copartition(joined.operator(), List.copyOf(topics)));
+    }
+
+    /** Gives joined repartition topics the highest of their numbers of partitions, if nothing else determines it. */
+    void align(Map<String, Integer> partitionCounts) {
+        for (Copartition group : groups) {
+            List<String> open = group.topics().stream()
+                    .filter(topic -> partitionCounts.containsKey(topic) && !required.containsKey(topic))
+                    .toList();
+            int widest = open.stream().mapToInt(partitionCounts::get).max().orElse(0);
+            open.forEach(topic -> partitionCounts.put(topic, widest));
         }
     }
 

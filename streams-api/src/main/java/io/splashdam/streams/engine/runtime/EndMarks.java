@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.processor.TaskId;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -16,6 +17,9 @@ import java.util.stream.Collectors;
  * was notified, in the metadata of each offset of the task. The first record after the end removes it.
  */
 public final class EndMarks {
+    /** The mark of an elected instance that has notified all operators. Its tasks behind exchanges have no offsets. */
+    public static final int ALL = Integer.MAX_VALUE;
+
     static final String ENTRY = CommitMetadata.OF_INPUT + "end";
 
     private final GroupLayout layout;
@@ -29,6 +33,16 @@ public final class EndMarks {
         logClient
                 .committedMetadata(applicationId, inputs)
                 .forEach((input, text) -> marks.put(input, of(CommitMetadata.decode(text))));
+    }
+
+    /** Returns true if all offsets of some topics have the mark {@link #ALL}. */
+    public static boolean areAllSet(LogClient logClient, String applicationId, Collection<String> topics) {
+        Set<TopicPartition> inputs =
+                new HashSet<>(logClient.committedOffsets(applicationId).keySet());
+        inputs.removeIf(input -> !topics.contains(input.topic()));
+        return !inputs.isEmpty()
+                && logClient.committedMetadata(applicationId, inputs).values().stream()
+                        .allMatch(text -> of(CommitMetadata.decode(text)) == ALL);
     }
 
     static long of(CommitMetadata metadata) {

@@ -166,16 +166,34 @@ final class GroupClock {
         return changed;
     }
 
+    /** A task keeps its committed times until it knows its writers. Later tasks would otherwise stop their time. */
     private Map<Long, WriterTime> times() {
+        if (queues.stream()
+                .anyMatch(queue -> queue.isSplit() && !queue.writerClocks().areKnown())) {
+            return queues.get(0).times();
+        }
         Map<Long, WriterTime> times = new HashMap<>();
         for (Output output : outputs) {
             boolean isIdle = output.task.clock().isIdle();
             times.merge(
                     output.key,
-                    new WriterTime(output.sink.watermarkMs(), isIdle, output.sink.heldMs()),
+                    new WriterTime(
+                            Math.max(committedWatermarkMs(output), output.sink.watermarkMs()),
+                            isIdle,
+                            output.sink.heldMs()),
                     WriterTime::and);
         }
         times.values().removeIf(WriterTime.UNKNOWN::equals);
         return times;
+    }
+
+    /** After a restart, a task still promises its last position. It must not take back the watermark of that position. */
+    private long committedWatermarkMs(Output output) {
+        return queues.stream()
+                .mapToLong(queue -> queue.times()
+                        .getOrDefault(output.key, WriterTime.UNKNOWN)
+                        .watermarkMs())
+                .min()
+                .orElse(WatermarkInput.NONE);
     }
 }

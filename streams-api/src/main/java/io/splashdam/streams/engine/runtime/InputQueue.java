@@ -35,6 +35,10 @@ final class InputQueue {
      */
     private static final String NEXT_ROW = CommitMetadata.OF_INPUT + "row";
 
+    // The entries of the ExtractedHold.
+    private static final String WRITTEN = CommitMetadata.OF_INPUT + "written";
+    private static final String SAFE = CommitMetadata.OF_INPUT + "safe";
+
     private static final long NOT_EMPTY = Long.MIN_VALUE;
 
     /** The objects and arrays of a batch without records. Live input can have a batch for each record. */
@@ -195,6 +199,9 @@ final class InputQueue {
         if (watermark != null) {
             watermark.onRead(partitionTimeMs, reading.nowMs());
         }
+        extractedHold.resume(
+                metadata.emittedMs().getOrDefault(WRITTEN, TaskProgress.NONE),
+                metadata.emittedMs().getOrDefault(SAFE, TaskProgress.NONE));
         endMark = EndMarks.of(metadata);
         isOfEarlierEnd = true;
     }
@@ -223,6 +230,9 @@ final class InputQueue {
     CommitMetadata commitMetadata(long offset) {
         CommitMetadata metadata = task.commitMetadata(partitionTimeMs);
         metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
+        if (isSplit && order.extractsTimestamps()) {
+            metadata = metadata.with(WRITTEN, extractedHold.writtenMs()).with(SAFE, extractedHold.safeMs());
+        }
         long baseRow = Origin.offsetOfRow(offset, 0);
         boolean isInBlock = Origin.blockOfRow(reportedRow) == offset && reportedRow > baseRow;
         baseRow = isInBlock ? reportedRow : baseRow;
@@ -402,9 +412,8 @@ final class InputQueue {
     void onProcessed(long offset, long timestampMs) {
         if (timestampMs > partitionTimeMs && order.isOrdered() && reading.isFuture(timestampMs)) {
             reading.reportFuture(partition(), offset, timestampMs);
-        } else if (timestampMs >= partitionTimeMs) {
+        } else if (timestampMs > partitionTimeMs) {
             partitionTimeMs = timestampMs;
-            extractedHold.onAdvanced();
         }
         progress.add(offset, timestampMs);
     }

@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.time.Promise;
 import io.splashdam.streams.engine.time.UpstreamProgress;
 import io.splashdam.streams.engine.time.UpstreamProgress.Committed;
 import io.splashdam.streams.engine.time.UpstreamProgress.Input;
+import io.splashdam.streams.engine.time.WatermarkInput;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -73,7 +74,7 @@ final class Rounds {
         this.plan = plan;
         this.logClient = logClient;
         this.reading = reading;
-        this.upstream = new UpstreamProgress(plan.order().graph(), plan.upstreamTasks());
+        this.upstream = new UpstreamProgress(plan.order(), plan.upstreamTasks());
     }
 
     void attach(Executor reader, Runnable onResult) {
@@ -153,9 +154,13 @@ final class Rounds {
         Map<Input, Committed> commits = new HashMap<>();
         topics.forEach((id, ofApplication) -> logClient.latestCommits(id).forEach((partition, commit) -> {
             if (ofApplication.contains(partition.topic())) {
-                MergeState state = MergeState.decodeOfTask(
-                        CommitMetadata.decode(commit.metadata()).order());
-                commits.put(new Input(id, partition), new Committed(commit.offset(), state));
+                CommitMetadata metadata = CommitMetadata.decode(commit.metadata());
+                commits.put(
+                        new Input(id, partition),
+                        new Committed(
+                                commit.offset(),
+                                metadata.partitionTimeMs(),
+                                MergeState.decodeOfTask(metadata.order())));
             }
         }));
         if (Math.abs(nowMs - countedAtMs) > PARTITION_COUNTS_AGE_MS) {
@@ -205,6 +210,9 @@ final class Rounds {
     }
 
     private Committed atBeginning(TopicPartition partition) {
-        return new Committed(beginningOffsets.computeIfAbsent(partition, logClient::beginningOffset), MergeState.NONE);
+        return new Committed(
+                beginningOffsets.computeIfAbsent(partition, logClient::beginningOffset),
+                WatermarkInput.NONE,
+                MergeState.NONE);
     }
 }

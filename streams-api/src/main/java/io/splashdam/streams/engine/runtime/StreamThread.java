@@ -337,7 +337,7 @@ public final class StreamThread {
 
     private void endInputIfRequested() {
         EndInputRequest request = endInputRequest;
-        if (request != null && isRunningAllTasks && tasks.canCommit()) {
+        if (request != null && isRunningAllTasks && !tasks.isStandby() && tasks.canCommit()) {
             boolean hasChanged = request.step().test(engine);
             endInputRequest = null;
             request.done().complete(hasChanged);

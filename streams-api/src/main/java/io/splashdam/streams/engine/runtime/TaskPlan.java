@@ -3,7 +3,6 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
-import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -107,7 +106,7 @@ public record TaskPlan(
         Copartitioning copartitioning = new Copartitioning(topology, partitionCount);
         for (SubTopology part : ordered) {
             // All writers of the topics that this sub-topology reads have been processed before.
-            align(topology, copartitioning, repartitionPartitionCounts);
+            copartitioning.align(repartitionPartitionCounts);
             int tasks = part.sources().stream()
                     .flatMap(source -> source.topics().stream()
                             .map(topic -> topology.isRepartition(topic)
@@ -130,27 +129,6 @@ public record TaskPlan(
                 ? groups(topology, ordered)
                 : ordered.stream().map(List::of).toList();
         return new TaskPlan(groups, partitions, repartitionPartitionCounts, Set.of(), OrderPlan.ARRIVAL, Map.of());
-    }
-
-    /**
-     * Gives joined repartition topics the same number of partitions, namely the highest one, if nothing else determines
-     * it.
-     */
-    private static void align(
-            ProcessorTopology topology,
-            Copartitioning copartitioning,
-            Map<String, Integer> repartitionPartitionCounts) {
-        for (Copartition copartition : topology.copartitions()) {
-            List<String> open = copartition.topics().stream()
-                    .filter(topic ->
-                            repartitionPartitionCounts.containsKey(topic) && copartitioning.required(topic) == null)
-                    .toList();
-            int widest = open.stream()
-                    .mapToInt(repartitionPartitionCounts::get)
-                    .max()
-                    .orElse(0);
-            open.forEach(topic -> repartitionPartitionCounts.put(topic, widest));
-        }
     }
 
     /**

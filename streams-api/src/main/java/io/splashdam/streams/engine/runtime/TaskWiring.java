@@ -181,14 +181,11 @@ final class TaskWiring {
     private void addToClock(InputQueue queue, SourceNode source) {
         TaskClock clock = queue.task().clock();
         Stream.ofNullable(queue.watermark()).forEach(clock::addInput);
-        boolean hasWatermarks = topology.isRepartition(queue.topic())
-                && order().awaitedWriters(queue.topic()).stream()
-                        .anyMatch(writer ->
-                                order().watermarkBoundMs(writer.subTopology().id()) >= 0);
+
         if (queue.isSplit()) {
             clock.addHold(source.name(), queue::heldMs);
         }
-        if (hasWatermarks) {
+        if (order().passesWatermarks(queue.topic())) {
             clock.addInput(queue.writerClocks());
         }
     }

@@ -22,12 +22,19 @@ public final class ExtractedHold {
     private long nextSafeMs = WatermarkInput.NONE;
     private long nextWrittenMs = WatermarkInput.NONE;
 
-    /** False while the greatest extracted time is that of an earlier run, whose timestamps in the log are unknown. */
-    private boolean isCurrent;
+    /** Continues from the {@link #writtenMs()} and {@link #safeMs()} of an earlier run. */
+    public void resume(long committedWrittenMs, long committedSafeMs) {
+        writtenMs = committedWrittenMs;
+        safeMs = committedSafeMs;
+        nextSafeMs = committedSafeMs;
+    }
 
-    /** Called when a record has been processed that has the greatest extracted time so far. */
-    public void onAdvanced() {
-        isCurrent = true;
+    public long writtenMs() {
+        return writtenMs;
+    }
+
+    public long safeMs() {
+        return safeMs;
     }
 
     public void onRead(long logTimestampMs) {
@@ -41,11 +48,7 @@ public final class ExtractedHold {
      * @param extractedMs the greatest time of the processed records
      */
     public long translate(long heldMs, long extractedMs) {
-        isCurrent |= heldMs == HeldTimes.NOTHING || extractedMs == WatermarkInput.NONE;
-        if (!isCurrent) {
-            // A partition without records in this run has overtaken nothing further.
-            return writtenMs == WatermarkInput.NONE ? heldMs : WatermarkInput.NONE;
-        }
+
         if (heldMs > nextWrittenMs) {
             safeMs = nextSafeMs;
             nextSafeMs = extractedMs;

@@ -114,12 +114,9 @@ public final class OrderPlan {
         for (SourceNode source : reader.subTopology().sources()) {
             for (String topic : source.topics()) {
                 boolean isTogether = isLocal && !own.topology().isRepartition(topic);
-                // The exchange of another application is unknown, so it may be local.
+
                 List<Part> writers = needsPositions(reader, source, topic)
-                        ? graph.awaitable(
-                                own.logTopic(topic),
-                                reader,
-                                part -> isTogether || !part.application().equals(own))
+                        ? graph.awaitable(own.logTopic(topic), reader, isTogether)
                         : List.of();
                 if (!writers.isEmpty()) {
                     awaitedWriters.put(topic, writers);
@@ -152,8 +149,11 @@ public final class OrderPlan {
                     + " leads back to the tasks that it comes from. Use the stream or table itself instead"
                     + " of reading the topic, or repartition() the other input of the join or merge");
         } else {
-            gaps.add("topic " + topic + " connects tasks that exchange records in memory. Set exchange=packed, or use"
-                    + " repartition() instead of reading the topic");
+            boolean hasCycle = parts.values().stream()
+                    .anyMatch(part -> !findReturning(part).isEmpty());
+            gaps.add("topic " + topic
+                    + " connects tasks that exchange records in memory. Use repartition() instead of reading the topic"
+                    + (hasCycle ? "" : ", or set exchange=packed"));
         }
     }
 
@@ -323,6 +323,24 @@ public final class OrderPlan {
     /** See {@link PipelineGraph#watermarkBoundMs}. */
     public long watermarkBoundMs(int subTopology) {
         return parts.containsKey(subTopology) ? graph.watermarkBoundMs(part(subTopology)) : -1;
+    }
+
+    /** Returns true if the reader of a topic gets watermarks from its writers. */
+    public boolean passesWatermarks(String topic) {
+        return awaitedWriters(topic).stream()
+                .anyMatch(writer ->
+                        writer.application().topology().isRepartition(topic) && graph.watermarkBoundMs(writer) >= 0);
+    }
+
+    /** Returns true if a part of this application gets watermarks through the log, and commits them for later parts. */
+    boolean relaysWatermarks(Part part) {
+        return parts.containsValue(part)
+                && !graph.isInCycle(part)
+                && part.subTopology().sources().stream()
+                        .flatMap(source -> source.topics().stream())
+                        .anyMatch(this::passesWatermarks)
+                && part.subTopology().sinks().stream()
+                        .anyMatch(sink -> hasPositions(sink.topic()) && passesWatermarks(sink.topic()));
     }
 
     /** Returns the sub-topologies whose records reach a repartition topic without another topic in between. */

@@ -2,12 +2,14 @@ package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
+import io.splashdam.streams.engine.topology.SourceNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -25,11 +27,15 @@ import java.util.stream.Stream;
  * <p>Pure. Owned by one thread at a time.
  */
 public final class UpstreamProgress {
+    private final OrderPlan plan;
     private final PipelineGraph graph;
     private final Map<Part, Integer> taskCounts;
 
     /** For each input of an upstream task, what its writers have promised. */
     private final Map<Input, Frontier> frontiers = new HashMap<>();
+
+    /** The same for each task that relays watermarks, by {@link Part#writer}. They apply from a watermark on. */
+    private final Map<Long, Frontier> relayed = new HashMap<>();
 
     private final Map<Part, List<Task>> tasks = new HashMap<>();
     private Round round = new Round(0, Map.of(), Map.of());
@@ -38,7 +44,7 @@ public final class UpstreamProgress {
     public record Input(String applicationId, TopicPartition partition) {}
 
     /** A committed offset and its metadata. */
-    public record Committed(long offset, MergeState state) {}
+    public record Committed(long offset, long partitionTimeMs, MergeState state) {}
 
     /**
      * What the log has answered. The ends must have been read after the commits, so that they include all results of
@@ -56,8 +62,9 @@ public final class UpstreamProgress {
     }
 
     /** @param taskCounts the numbers of tasks of {@link OrderPlan#upstream} */
-    public UpstreamProgress(PipelineGraph graph, Map<Part, Integer> taskCounts) {
-        this.graph = graph;
+    public UpstreamProgress(OrderPlan plan, Map<Part, Integer> taskCounts) {
+        this.plan = plan;
+        this.graph = plan.graph();
         this.taskCounts = taskCounts;
     }
 
@@ -126,7 +133,7 @@ public final class UpstreamProgress {
     }
 
     private Committed committed(Input input) {
-        return round.commits.getOrDefault(input, new Committed(0, MergeState.NONE));
+        return round.commits.getOrDefault(input, new Committed(0, WatermarkInput.NONE, MergeState.NONE));
     }
 
     private List<Task> tasksOf(Part part) {
@@ -136,18 +143,21 @@ public final class UpstreamProgress {
         }
         Map<String, Promise> ofWriters = new HashMap<>();
         for (String topic : part.inputs()) {
-            Promise common = all(promises(topic, part).values().stream());
+            Promise common = promises(topic, part).values().stream()
+                    .reduce(Promise::and)
+                    .orElse(Promise.ofProducers(round.number));
             ofWriters.put(topic, part.extractsTimestamps(topic) ? common.withoutPosition() : common);
         }
+        boolean isRelay = plan.relaysWatermarks(part);
         List<Task> found = new ArrayList<>();
         for (int number = 0; number < taskCounts.getOrDefault(part, 0); number++) {
-            found.add(task(part, number, ofWriters));
+            found.add(task(part, number, ofWriters, isRelay));
         }
         tasks.put(part, found);
         return found;
     }
 
-    private Task task(Part part, int number, Map<String, Promise> ofWriters) {
+    private Task task(Part part, int number, Map<String, Promise> ofWriters, boolean isRelay) {
         Promise promise = Promise.ofProducers(round.number);
         Position position = Position.FIRST;
         Map<Long, WriterTime> times = new HashMap<>();
@@ -158,8 +168,48 @@ public final class UpstreamProgress {
             position = Position.max(position, commit.state.frontier());
             commit.state.times().forEach((topic, time) -> times.merge(topic, time, WriterTime::and));
         }
+        if (isRelay) {
+            long committedMs = times.values().stream()
+                    .mapToLong(WriterTime::watermarkMs)
+                    .min()
+                    .orElse(WatermarkInput.NONE);
+            promise = promise.and(ofWatermark(part, number, committedMs, ofWriters));
+        }
         position = Position.max(position, promise.position());
         return new Task(new Promise(round.number, position, promise.completedRound(), promise.time()), times);
+    }
+
+    /** A watermark is input too. Later records must not overtake it, nor the results that it releases in the task. */
+    private Promise ofWatermark(Part part, int number, long committedMs, Map<String, Promise> ofWriters) {
+        long boundMs = graph.watermarkBoundMs(part);
+        Promise common = all(ofWriters.values().stream());
+        LongStream.Builder inputsMs = LongStream.builder();
+        for (SourceNode source : part.subTopology().sources()) {
+            for (String topic : source.topics()) {
+                var partition = new TopicPartition(part.application().logTopic(topic), number);
+                if (round.ends.containsKey(partition) && source.watermarks() != null) {
+                    inputsMs.add(committed(new Input(part.application().id(), partition)).partitionTimeMs - boundMs);
+                } else if (round.ends.containsKey(partition) && plan.passesWatermarks(topic)) {
+                    WriterTime time = ofWriters
+                            .getOrDefault(partition.topic(), Promise.NONE)
+                            .time();
+                    inputsMs.add(time.isIdle() ? WatermarkInput.NONE : time.watermarkMs());
+                }
+            }
+        }
+        // The task reaches at least this watermark without further records.
+        long dueMs = Math.min(
+                inputsMs.build().min().orElse(WatermarkInput.NONE),
+                common.position().timeMs() - boundMs);
+        Frontier frontier = relayed.computeIfAbsent(part.writer(number), any -> new Frontier());
+        frontier.add(dueMs, common);
+        Promise reached = frontier.at(committedMs);
+        Position covered = new Position().append(committedMs + boundMs).append(Long.MAX_VALUE);
+        return new Promise(
+                round.number,
+                Position.max(covered, reached.frontier(round.number)),
+                reached.completedRound(),
+                WriterTime.UNKNOWN);
     }
 
     /** Returns what is known about the records of a partition from its committed offset on. */

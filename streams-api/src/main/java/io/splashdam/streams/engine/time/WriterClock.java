@@ -18,6 +18,7 @@ public final class WriterClock implements WatermarkInput {
     private long promisedTimeMs = NONE;
     private long watermarkMs = NONE;
     private boolean isIdle;
+    private boolean isKnown;
 
     /** After a restart, the writer may hold anything until its first record or promise has arrived. */
     private long heldMs = NONE;
@@ -59,6 +60,7 @@ public final class WriterClock implements WatermarkInput {
     }
 
     private void set(long nextWatermarkMs, boolean isIdleNow, long nextHeldMs) {
+        isKnown = true;
         if (nextWatermarkMs != watermarkMs || isIdleNow != isIdle || nextHeldMs != heldMs) {
             watermarkMs = nextWatermarkMs;
             isIdle = isIdleNow;
@@ -75,6 +77,11 @@ public final class WriterClock implements WatermarkInput {
     @Override
     public boolean isIdle() {
         return isIdle;
+    }
+
+    /** Returns true if a record or a promise has arrived since the start. */
+    boolean isKnown() {
+        return isKnown;
     }
 
     long heldMs() {

@@ -52,6 +52,11 @@ public final class WriterClocks implements WatermarkInput {
         return updated().watermark.isIdle();
     }
 
+    /** Returns true if a record or a promise of each writer has arrived since the start. */
+    public boolean areKnown() {
+        return writers.stream().allMatch(WriterClock::isKnown);
+    }
+
     /** Returns a time that is not after any record that a writer holds. */
     public long heldMs() {
         return updated().heldMs;

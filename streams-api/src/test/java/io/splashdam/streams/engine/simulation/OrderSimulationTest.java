@@ -8,6 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs random pipelines on real engines with a simulated log, clock and group. See docs/testing.md. */
 @ExtendWith(QuietLogging.class)
@@ -18,6 +20,13 @@ class OrderSimulationTest {
     @Test
     void everyDeploymentGivesTheResultsOfOneThread() {
         run(Long.getLong("simulation.seed", 1), Integer.getInteger("simulation.seeds", SEEDS));
+    }
+
+    /** These found overlapping joins with different numbers of partitions, and records that overtook a watermark. */
+    @ParameterizedTest
+    @ValueSource(longs = {1_000_627, 1_015_168, 1_871, 3_354, 3_935})
+    void seedThatHasFailedInTheSoak(long seed) {
+        run(seed, 1);
     }
 
     @Test

@@ -93,7 +93,9 @@ final class RandomHolds {
         int choice = random.nextInt(6);
         Function<List<SourceRecord>, Stream<String>> loop = choice < 2
                 ? join(first, chain(false))
-                : choice == 2 && isExact() ? process(first) : window(choice == 3 ? withEarlierTimes(first) : first);
+                : choice == 2 && isExact()
+                        ? process(random.nextBoolean() ? first : throughOneTask(first))
+                        : window(choice == 3 ? withEarlierTimes(first) : first);
         pipeline.outputs().put(LATE, Pipeline.Kind.STREAM);
         pipeline.outputs().keySet().forEach(topic -> pipeline.partitions().put(topic, 1));
         finishApplication();
@@ -174,6 +176,14 @@ final class RandomHolds {
             finishApplication();
         }
         return builder.stream(topic);
+    }
+
+    /** Adds a stage whose other tasks get no records, and only pass the watermark on. */
+    private Chain throughOneTask(Chain chain) {
+        describe("  one key, repartition, repartition");
+        return chain.with(
+                chain.stream().selectKey((key, value) -> "all").repartition().repartition(),
+                all -> all.map(each -> Message.of(each.timestampMs(), "all", each.valueText())));
     }
 
     /** Passes a topic whose reader extracts earlier times than those that its writer holds. */
