@@ -1,10 +1,10 @@
 package io.splashdam.connect.pipeline;
 
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.Upstream;
 import io.splashdam.streams.engine.topology.WritersFirst;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.operator;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.DropCounts;
+import io.splashdam.streams.engine.time.PartitionTimes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.time.OperatorTimes;
 import io.splashdam.streams.engine.time.TaskClock;
 import java.util.HashMap;
 import java.util.Map;

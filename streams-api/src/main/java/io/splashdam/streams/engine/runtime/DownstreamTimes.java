@@ -2,10 +2,10 @@ package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.engine.operator.OperatorTimes;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.OperatorTimes;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.HashMap;
 import java.util.List;

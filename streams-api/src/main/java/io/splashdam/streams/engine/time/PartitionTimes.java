@@ -1,4 +1,4 @@
-package io.splashdam.streams.engine.operator;
+package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import java.util.HashMap;
@@ -10,25 +10,24 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by the task's thread.
  */
-final class PartitionTimes {
+public final class PartitionTimes {
     private final Map<TopicPartition, long[]> timesMs = new HashMap<>();
     private @Nullable TopicPartition current;
-    private long[] currentMs = {TaskProgress.NONE};
+    private long[] currentMs = {WatermarkInput.NONE};
 
     /** Notes a record, whose partition becomes the current one. */
     // Consecutive records of a partition have the same instance, and need no lookup.
     @SuppressWarnings("ReferenceEquality")
-    void add(TopicPartition partition, long timestampMs) {
+    public void add(TopicPartition partition, long timestampMs) {
         if (partition != current) {
             current = partition;
-            currentMs = timesMs.computeIfAbsent(partition, any -> new long[] {TaskProgress.NONE});
+            currentMs = timesMs.computeIfAbsent(partition, any -> new long[] {WatermarkInput.NONE});
         }
         currentMs[0] = Math.max(currentMs[0], timestampMs);
     }
 
     /** Returns a partition that has reached a time which the current one has not, or null if there is none. */
-    @Nullable
-    TopicPartition aheadAt(long timeMs) {
+    public @Nullable TopicPartition aheadAt(long timeMs) {
         if (currentMs[0] < timeMs) {
             for (Map.Entry<TopicPartition, long[]> other : timesMs.entrySet()) {
                 if (other.getValue()[0] >= timeMs) {

@@ -1,4 +1,4 @@
-package io.splashdam.streams.engine.operator;
+package io.splashdam.streams.engine.time;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -18,13 +18,11 @@ public final class OperatorTimes {
 
     private final Map<String, Time> times = new HashMap<>();
     private volatile boolean hasTimes;
-    private volatile long earliestMs = TaskProgress.NONE;
+    private volatile long earliestMs = WatermarkInput.NONE;
 
     private record Time(LongSupplier read, LongConsumer resume) {}
 
-    OperatorTimes() {}
-
-    void keep(String name, LongSupplier read, LongConsumer resume) {
+    public void keep(String name, LongSupplier read, LongConsumer resume) {
         hasTimes = true;
         // The metadata is limited to 4 KiB, and generated names are long.
         String entry = PREFIX + Integer.toUnsignedString(name.hashCode(), Character.MAX_RADIX);
@@ -45,10 +43,10 @@ public final class OperatorTimes {
 
     /** Adds an entry for each operator that has a time. The names of the entries begin with {@code owner}. */
     public void addTo(Map<String, Long> entries, String owner) {
-        long earliest = TaskProgress.NONE;
+        long earliest = WatermarkInput.NONE;
         for (Map.Entry<String, Time> each : times.entrySet()) {
             long timeMs = each.getValue().read().getAsLong();
-            if (timeMs != TaskProgress.NONE) {
+            if (timeMs != WatermarkInput.NONE) {
                 entries.put(owner + each.getKey(), timeMs);
                 earliest = earlier(earliest, timeMs);
             }
@@ -57,7 +55,7 @@ public final class OperatorTimes {
     }
 
     private static long earlier(long knownMs, long timeMs) {
-        return knownMs == TaskProgress.NONE ? timeMs : Math.min(knownMs, timeMs);
+        return knownMs == WatermarkInput.NONE ? timeMs : Math.min(knownMs, timeMs);
     }
 
     /**
