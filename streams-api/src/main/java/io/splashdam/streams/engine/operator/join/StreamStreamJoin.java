@@ -47,6 +47,10 @@ public final class StreamStreamJoin implements Operator {
     private final Codec<?> otherSerde;
     private final long beforeMs;
     private final long afterMs;
+
+    /** False if records without a match are treated as in Kafka Streams. */
+    private final boolean isExact;
+
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private final SlotList found = new SlotList();
@@ -77,7 +81,16 @@ public final class StreamStreamJoin implements Operator {
             JoinBuffer.Side right,
             @Nullable String waiting,
             Joiner joiner) {
-        JoinBuffer.Side mine() {
+        JoinTime time(OperatorContext context) {
+            return context.shared(left.store() + " time", JoinTime::new);
+        }
+
+        /** Returns for how long after a record of this side its partners can occur. */
+        long afterMs() {
+            return isLeft ? windows.afterMs() : windows.beforeMs();
+        }
+
+        public JoinBuffer.Side mine() {
             return isLeft ? left : right;
         }
 
@@ -96,7 +109,7 @@ public final class StreamStreamJoin implements Operator {
         this.plan = plan;
         this.others = new RawWindowStore(context.store(plan.other().store()));
         this.waiting = plan.waiting() == null ? null : new WaitingRecords(context.store(plan.waiting()));
-        this.time = plan.waiting() == null ? new JoinTime() : context.shared(plan.waiting(), JoinTime::new);
+        this.time = plan.time(context);
         this.keySerde = context.keyCodec(plan.mine().store(), plan.mine().keySerde());
         this.otherKeySerde = context.keyCodec(plan.other().store(), plan.other().keySerde());
         this.valueSerde = context.valueCodec(plan.mine().store(), plan.mine().valueSerde());
@@ -108,7 +121,12 @@ public final class StreamStreamJoin implements Operator {
             clock.declareHeld(() -> time.oldestWaitingMs(Objects.requireNonNull(waiting)));
         }
         this.beforeMs = plan.isLeft() ? windows.beforeMs() : windows.afterMs();
-        this.afterMs = plan.isLeft() ? windows.afterMs() : windows.beforeMs();
+        this.afterMs = plan.afterMs();
+        this.isExact = taskProgress.usesWatermarks() || others.entries().hasClock();
+        if (isExact && waiting != null) {
+            // The last record that is not late must still find its earliest partner.
+            others.keepLimit();
+        }
     }
 
     /** Returns a factory for one side of the join. */
@@ -118,7 +136,7 @@ public final class StreamStreamJoin implements Operator {
 
     @Override
     public void process(Row in) {
-        if (!taskProgress.usesWatermarks()) {
+        if (waiting != null && !taskProgress.usesWatermarks()) {
             time.advance(clock.timeOf(in.timestampMs()));
         }
         if (in.value().isNull() || (in.key().isNull() && !plan.isOuter())) {
@@ -186,8 +204,8 @@ public final class StreamStreamJoin implements Operator {
             int slot = found.slot(i);
             if (entries.isPresent(slot)) {
                 hasMatched = true;
+                time.onMatched(found.timeMs(i));
                 if (waiting != null) {
-                    time.onMatched(found.timeMs(i));
                     waiting.removeMatched(found.timeMs(i), !plan.isLeft(), otherKey.toArray(otherKeySerde, key));
                 }
                 Object other =
@@ -203,7 +221,11 @@ public final class StreamStreamJoin implements Operator {
     private void await(Row in) {
         long timestampMs = in.timestampMs();
         // Kafka Streams ignores the grace period here, although a match may still arrive.
-        long graceMs = taskProgress.usesWatermarks() ? plan.windows().gracePeriodMs() : 0;
+        long graceMs = isExact ? plan.windows().gracePeriodMs() : 0;
+        if (isExact && timestampMs <= time.lateUpToMs(afterMs, graceMs)) {
+            // It is unknown whether a late record had a partner. Its JoinBuffer reports it.
+            return;
+        }
         if (waiting == null || Math.max(0L, timestampMs + afterMs + graceMs) < time.streamTimeMs()) {
             emit(in, null, timestampMs);
         } else {
@@ -238,7 +260,7 @@ public final class StreamStreamJoin implements Operator {
         long graceMs = plan.windows().gracePeriodMs();
         // Kafka Streams may release a record long after its time. Behind a watermark, it would then be late.
         // The delay also depends on restarts, which must not change the results of an ordered task.
-        boolean isExact = taskProgress.usesWatermarks() || others.entries().hasClock();
+
         long shortestMs = (isExact ? Math.min(beforeMs, afterMs) : afterMs) + graceMs;
         if (!time.mayHaveExpired(shortestMs)) {
             return false;
