@@ -76,7 +76,14 @@ public final class ChangeCheck {
         expectOrder(settings, orderWith.apply(exchange.exchange()));
         declared = DeclaredState.of(topology, settings, exchange.exchange());
         stored = topics.isEmpty()
-                ? new StoredState(definitions, Set.of(), Set.of(), any -> false, any -> false, any -> false)
+                ? new StoredState(
+                        definitions,
+                        Set.of(),
+                        Set.of(),
+                        any -> false,
+                        any -> false,
+                        any -> false,
+                        (store, placement) -> false)
                 : new StateReader(logClient, applicationId)
                         .read(topics, definitions, Comparison.storedNames(declared, names));
         plan = StatePlan.of(
