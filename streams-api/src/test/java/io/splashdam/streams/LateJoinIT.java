@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,7 +42,7 @@ class LateJoinIT {
         saved               | true  | p:a:10 r:b:90 p:b:90 r:a:10 | 90+90       | 10    | 0
         dropped             | false | p:a:10 r:b:90 p:b:90 r:a:10 | 90+90       | ''    | 1
         other side is ahead | true  | p:a:10 p:b:90 r:a:10        | ''          | 10    | 0
-        partner is left     | true  | p:a:10 r:b:90 r:a:10        | ''          | 10    | 0
+        partner is left     | true  | p:a:10 r:b:90 r:a:10        | 10+10       | ''    | 1
         within the grace    | false | p:b:25 r:a:10 p:a:20        | 10+20       | ''    | 0
         at the limit        | false | p:a:10 p:b:35 r:a:20        | 20+10       | ''    | 0
         really unpaid       | true  | r:a:10 p:b:26               | 10+null     | ''    | 0
@@ -73,7 +74,30 @@ class LateJoinIT {
         }
     }
 
-    @Test
+    private static void chain(StreamsBuilder builder, long graceMs) {
+ builder.<String, String>stream("in").leftJoin(builder.stream("payments"), (ride, payment) -> ride, JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMillis(100)))
+  .leftJoin(builder.stream("ratings"), (ride, rating) -> ride + rating, JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(20), Duration.ofMillis(graceMs))).to("out");
+}
+
+@Test
+void secondLeftJoinHasToWaitForTheRecordsThatTheFirstOneHolds() throws Exception {
+ try (Rig rig = new Rig(temp)) {
+  rig.create("payments", "ratings");
+  for (int i = 0; i < 50; i++) {
+   rig.lines.writeByKey("in", "k" + i, "ride", 10L * i);
+   rig.lines.writeByKey("ratings", "k" + i, "*", 10L * i);
+  }
+
+  assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, builder -> chain(builder, 0))).hasMessageContainingAll("100 ms", "withWatermarks");
+  KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> chain(builder, 100));
+  catchUp(app);
+
+  assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+  assertThat(rig.lines.values("out")).hasSize(50).containsOnly("ride*");
+ }
+}
+
+@Test
     void recordBeforeTheHistoryOfATableIsLateInsteadOfUnmatched() throws Exception {
         try (Rig rig = new Rig(temp)) {
             rig.create("prices");

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
@@ -54,6 +55,8 @@ public final class ChangeCheck {
         this.settings = settings;
         this.logClient = logClient;
         this.names = StateNames.of(settings);
+if (settings.text("processing.order").equals("time") && !settings.isOn("backfill")) {
+new Upstream(topology).joinWithShortGrace().ifPresent(problem -> { throw new StartFailure(problem + ". To join such records with null, as Kafka Streams does, set processing.order=arrival"); }); }
 
         compare(topology);
         if (!plan.conflicts().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.changelog.ChangelogReader;
@@ -108,7 +109,9 @@ final class StateReader {
                 at = Math.max(reader.read(at, receiver), reader.beginningOffset());
                 at = at < first + SAMPLED_OFFSETS ? at : Math.max(at, end - SAMPLED_OFFSETS);
             }
-        }
+        } catch (LogAccessFailure e) {
+// The application may no longer be allowed to read an earlier input, whose producers then stay unknown.
+if (LogAccessFailure.isTimeout(e)) { throw e; } }
     }
 
     private boolean isGeneratedStore(String store) {

@@ -89,22 +89,23 @@ public final class JoinBuffer implements Operator {
         }
     }
 
-    /** A late record that is not saved still meets the partners that are left. */
+    /** A late record still meets the partners that are left. It is saved only if there are none. */
     private void join(Row in) {
         // Kafka Streams reports only the records that are too old for their own store.
-        long lateUpToMs = isLateKept || store.entries().hasClock()
+        boolean isExact = isLateKept || store.entries().hasClock();
+long lateUpToMs = isExact
                 ? time.lateUpToMs(plan.afterMs(), plan.windows().gracePeriodMs())
                 : Math.max(store.streamTimeMs(), in.timestampMs()) - retentionMs;
         boolean isLate = in.timestampMs() <= lateUpToMs;
         long matches = time.matches();
-        if (!isLate || !isLateKept) {
-            output.forward(in);
-            put(in);
-        }
+        time.isRecordLate = isLate && isExact;
+output.forward(in);
+boolean hasMatched = time.matches() > matches;
+if (!isLate || hasMatched || !isLateKept) { put(in); }
         if (isLate) {
             late.addMissedWindow(in.timestampMs(), in.timestampMs());
         }
-        late.finishRecord(in, time.matches() > matches, lateUpToMs, isLate ? time.latestMs() : TaskProgress.NONE);
+        late.finishRecord(in, hasMatched, lateUpToMs, isLate ? time.latestMs() : TaskProgress.NONE);
     }
 
     private void put(Row in) {

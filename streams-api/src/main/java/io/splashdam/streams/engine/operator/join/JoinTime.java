@@ -15,6 +15,10 @@ import java.util.function.BooleanSupplier;
 final class JoinTime {
     private final List<RawWindowStore> stores = new ArrayList<>();
     private long matches;
+
+/** True while a late record is joined. It is unknown whether it had a partner that has been deleted. */
+boolean isRecordLate;
+
     private long streamTimeMs = TaskProgress.NONE;
     private long earliestWaitingMs = Long.MAX_VALUE;
     private boolean isResumed;

@@ -213,7 +213,7 @@ public final class StreamStreamJoin implements Operator {
                 emit(in, other, Math.max(timestampMs, found.timeMs(i)));
             }
         }
-        if (!hasMatched && plan.isOuter()) {
+        if (!hasMatched && plan.isOuter() && !time.isRecordLate) {
             await(in);
         }
     }
@@ -222,10 +222,7 @@ public final class StreamStreamJoin implements Operator {
         long timestampMs = in.timestampMs();
         // Kafka Streams ignores the grace period here, although a match may still arrive.
         long graceMs = isExact ? plan.windows().gracePeriodMs() : 0;
-        if (isExact && timestampMs <= time.lateUpToMs(afterMs, graceMs)) {
-            // It is unknown whether a late record had a partner. Its JoinBuffer reports it.
-            return;
-        }
+        
         if (waiting == null || Math.max(0L, timestampMs + afterMs + graceMs) < time.streamTimeMs()) {
             emit(in, null, timestampMs);
         } else {
