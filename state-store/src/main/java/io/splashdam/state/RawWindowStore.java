@@ -91,11 +91,6 @@ public final class RawWindowStore {
         }
     }
 
-    /** Keeps the windows that are exactly as old as the retention time, which Kafka Streams does not return. */
-    public void keepLimit() {
-        storeSegments.keepLimit();
-    }
-
     /** Returns the underlying store. It contains the slots that {@link #slot} returns. */
     public RawStore entries() {
         return store;

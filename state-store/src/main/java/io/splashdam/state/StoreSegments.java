@@ -27,8 +27,6 @@ final class StoreSegments {
     private long lastUsed = -1;
     private volatile boolean isRestored;
     private boolean usesWatermarks;
-    private boolean keepsLimit;
-    private boolean isTimeGuessed = true;
     private volatile long last = -1;
     private volatile long streamTimeMs = UNKNOWN_MS;
     private volatile long firstKept;
@@ -61,12 +59,6 @@ final class StoreSegments {
      */
     void useWatermarks() {
         usesWatermarks = true;
-    }
-
-    /** Implements {@link RawStore#keepRestored}. */
-    void keepRestored() {
-        reset();
-        isTimeGuessed = false;
     }
 
     /** Implements {@link RawStore#keepExpired}. */
@@ -213,10 +205,6 @@ final class StoreSegments {
         index = null;
     }
 
-    void keepLimit() {
-        keepsLimit = true;
-    }
-
     /** Raises the size limit of the index to {@code bytes}, unless it is higher already. */
     void allowIndexBytes(long bytes) {
         maxIndexBytes = Math.max(maxIndexBytes, bytes);
@@ -278,8 +266,7 @@ final class StoreSegments {
         long minMs = streamTimeMs - shape.retentionMs();
         // A record with the timestamp of the watermark may still need the entry at this limit.
         // So may one that extends a session, for which Kafka Streams relies on its cache.
-        boolean isLimitKept =
-                usesWatermarks || keepsLimit || (store.hasClock() && shape.kind() == StoreShape.Kind.SESSION);
+        boolean isLimitKept = usesWatermarks || (store.hasClock() && shape.kind() == StoreShape.Kind.SESSION);
         return isLimitKept ? minMs : minMs + 1;
     }
 
@@ -369,7 +356,7 @@ final class StoreSegments {
         if (usesWatermarks) {
             streamTimeMs = time(WATERMARK);
         } else {
-            long lastMs = last < 0 || !isTimeGuessed ? UNKNOWN_MS : store.timeOf(last * shape.segmentMs());
+            long lastMs = last < 0 ? UNKNOWN_MS : store.timeOf(last * shape.segmentMs());
             // The watermark is present if an earlier run closed the last windows at the end of its input.
             streamTimeMs = Math.max(lastMs, time(WATERMARK));
         }

@@ -148,8 +148,7 @@ public final class VersionedStore {
         }
     }
 
-    /** Returns true if a time, which must not be negative, is before the retention time. */
-    public boolean isTooOld(long timeMs) {
+    private boolean isTooOld(long timeMs) {
         if (timeMs < 0) {
             throw new IllegalArgumentException(
                     "Expected a time of at least 0 for a version of store " + store.name() + ", but found " + timeMs);

@@ -529,14 +529,11 @@ public class KafkaStreams implements AutoCloseable {
     /**
      * Waits until all records that are in the source topics now have been processed and committed, and the stores
      * have been restored. This includes what they cause in topics that the topology both writes and reads, but not
-     * later records of global stores. Returns false on timeout, or if the application has been closed.
-     *
-     * @throws io.splashdam.streams.errors.StreamsException if it has failed; the cause is {@link #failure}
+     * later records of global stores. Returns false on timeout, or if the
+     * application has ended.
      */
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
-        boolean isCaughtUp = new CatchUp(app).await(timeout);
-        app.throwIfFailed();
-        return isCaughtUp;
+        return new CatchUp(app).await(timeout);
     }
 
     /**
@@ -549,13 +546,10 @@ public class KafkaStreams implements AutoCloseable {
      * a delay or retry before them holds records.
      *
      * @return true if everything has been committed in time. After a timeout, the next call continues. False if the
-     *     application has been closed
-     * @throws io.splashdam.streams.errors.StreamsException if it has failed; the cause is {@link #failure}
+     *     application has stopped
      */
     public boolean endInput(Duration timeout) throws InterruptedException {
-        boolean hasEnded = new CatchUp(app).endInput(timeout);
-        app.throwIfFailed();
-        return hasEnded;
+        return new CatchUp(app).endInput(timeout);
     }
 
     /**
@@ -564,18 +558,7 @@ public class KafkaStreams implements AutoCloseable {
      * commit. Does not wait, and can also be called after the end.
      */
     public List<DroppedRecords> droppedRecords() {
-        return counted(false);
-    }
-
-    /** Returns the same for the records that {@code withLateRecords} has received. Kafka Streams does not have this method. */
-    public List<DroppedRecords> savedRecords() {
-        return counted(true);
-    }
-
-    private List<DroppedRecords> counted(boolean areSaved) {
-        return app.context().metrics().drops().all().stream()
-                .filter(each -> (each.cause() == DroppedRecords.Cause.SAVED_LATE) == areSaved)
-                .toList();
+        return app.context().metrics().drops().all();
     }
 
     /**

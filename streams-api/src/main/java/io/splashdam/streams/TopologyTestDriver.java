@@ -214,7 +214,7 @@ public class TopologyTestDriver implements Closeable {
                 initialMs);
     }
 
-    TopologyTestDriver(
+    private TopologyTestDriver(
             ProcessorTopology topology,
             EngineConfig config,
             @Nullable TimestampExtractor defaultExtractor,

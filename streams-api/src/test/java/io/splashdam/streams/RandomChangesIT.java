@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.kstream.Aggregator;
-import io.splashdam.streams.kstream.Consumed;
-import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
-import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
 import io.splashdam.streams.kstream.TimeWindows;
-import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.serde.JsonSerde;
 import io.splashdam.streams.serde.SimpleSerde;
@@ -25,15 +21,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
@@ -41,14 +33,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Changes windows, serdes, {@linkplain Option options} and the order of stores between two runs.
- * The second start must be refused, or give the
+ * Changes windows, serdes and the order of stores between two runs. The second start must be refused, or give the
  * results of an uninterrupted run. {@code -Drandom.first=N} sets the first seed.
  */
 class RandomChangesIT {
     private static final int RECORDS = 60;
     private static final int KINDS = 5;
-    private static final int PARTITIONS = 2;
     private static final List<Serde<Long>> SERDES = List.of(
             Serdes.Long(),
             JsonSerde.of(Long.class),
@@ -60,20 +50,8 @@ class RandomChangesIT {
     @TempDir
     Path temp;
 
-    /** Further choices of an aggregation, and of the path before it. */
-    private enum Option {
-        MAP,
-        REPARTITION,
-        PARTITIONER,
-        WATERMARKS,
-        ON_CLOSE,
-        NO_CACHE,
-        LONG_RETENTION,
-        ON_DISK
-    }
-
     /** Describes an aggregation. Its number is also the factor of its sum, so that mixed stores show. */
-    private record Sum(int number, boolean isNamed, int kind, int sizeMs, int graceMs, int serde, Set<Option> options) {
+    private record Sum(int number, boolean isNamed, int kind, int sizeMs, int graceMs, int serde) {
         static Sum random(int number, Random random) {
             return new Sum(
                     number,
@@ -81,63 +59,41 @@ class RandomChangesIT {
                     random.nextInt(KINDS),
                     10 + 10 * random.nextInt(3),
                     5 * random.nextInt(2),
-                    random.nextInt(SERDES.size()),
-                    Stream.of(Option.values())
-                            .filter(any -> random.nextInt(4) == 0)
-                            .collect(Collectors.toSet()));
+                    random.nextInt(SERDES.size()));
         }
 
         Sum changed(Random random) {
             Sum other = random(number, random);
-            int what = random.nextInt(4 + Option.values().length);
+            int what = random.nextInt(4);
             return new Sum(
                     number,
                     isNamed,
                     what == 0 ? other.kind : kind,
                     what == 1 ? other.sizeMs : sizeMs,
                     what == 2 ? other.graceMs : graceMs,
-                    what == 3 ? other.serde : serde,
-                    Stream.of(Option.values())
-                            .filter(option -> options.contains(option) != (option.ordinal() + 4 == what))
-                            .collect(Collectors.toSet()));
+                    what == 3 ? other.serde : serde);
         }
 
         List<Integer> definition() {
             return kind == 0 ? List.of(serde) : List.of(kind, sizeMs, graceMs, serde);
         }
 
-        KTable<?, Long> addTo(KStream<String, String> in) {
-            KStream<String, String> path = options.contains(Option.MAP) ? in.map(KeyValue::pair) : in;
-            Repartitioned<String, String> how = Repartitioned.as("path-" + number);
-            if (options.contains(Option.PARTITIONER)) {
-                path = path.repartition(how.withStreamPartitioner(
-                        (topic, key, value, count) -> Optional.of(Set.of(key.hashCode() % count))));
-            } else if (options.contains(Option.REPARTITION)) {
-                path = path.repartition(how);
-            }
-            KGroupedStream<String, String> grouped = path.groupByKey();
-            EmitStrategy emit =
-                    options.contains(Option.ON_CLOSE) ? EmitStrategy.onWindowClose() : EmitStrategy.onWindowUpdate();
+        KTable<?, Long> addTo(KGroupedStream<String, String> grouped) {
             Aggregator<String, String, Long> add = (key, value, sum) -> sum + (1L + number) * Long.parseLong(value);
             Duration size = Duration.ofMillis(sizeMs);
             Duration grace = Duration.ofMillis(graceMs);
             return switch (kind) {
                 case 0 -> grouped.aggregate(() -> 0L, add, store());
                 case 1 ->
-                    grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace))
-                            .emitStrategy(emit)
-                            .aggregate(() -> 0L, add, store());
+                    grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace)).aggregate(() -> 0L, add, store());
                 case 2 ->
                     grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace).advanceBy(Duration.ofMillis(5)))
-                            .emitStrategy(emit)
                             .aggregate(() -> 0L, add, store());
                 case 3 ->
                     grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(size, grace))
-                            .emitStrategy(emit)
                             .aggregate(() -> 0L, add, store());
                 default ->
                     grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(size.dividedBy(3), grace))
-                            .emitStrategy(emit)
                             .aggregate(() -> 0L, add, (key, one, other) -> one + other, store());
             };
         }
@@ -145,11 +101,6 @@ class RandomChangesIT {
         private <S extends StateStore> Materialized<String, Long, S> store() {
             Materialized<String, Long, S> store =
                     isNamed ? Materialized.as("sum-" + number) : Materialized.with(null, null);
-            store = options.contains(Option.NO_CACHE) ? store.withCachingDisabled() : store;
-            store = options.contains(Option.LONG_RETENTION) && kind > 0
-                    ? store.withRetention(Duration.ofDays(1))
-                    : store;
-            store = options.contains(Option.ON_DISK) ? store.withStoreType(Materialized.StoreType.ROCKS_DB) : store;
             return store.withValueSerde(SERDES.get(serde));
         }
     }
@@ -162,7 +113,7 @@ class RandomChangesIT {
     @Test
     @Tag("soak")
     void manySeeds() throws Exception {
-        check(2000);
+        check(1000);
     }
 
     private void check(int seeds) throws Exception {
@@ -229,20 +180,9 @@ class RandomChangesIT {
 
     /** No record is late, because the grace period of the first run would decide about it. */
     private static void write(Rig rig, long seed, int from, int to) {
-        if (from == 0) {
-            rig.client.createTopic("wide", PARTITIONS, Map.of());
-        }
         for (int i = from; i < to; i++) {
             Random random = new Random(seed * RECORDS + i);
-            String key = "k" + random.nextInt(5);
-            String value = String.valueOf(random.nextInt(9));
-            // Windows begin on both sides of a border between segments.
-            long timeMs = 599_950 + 3L * i;
-            if (seed % 2 == 0) {
-                rig.lines.writeByKey("wide", key, value, timeMs);
-            } else {
-                ChangedMeaningIT.writeByCrc(rig, "wide", PARTITIONS, key, value, timeMs);
-            }
+            rig.lines.writeByKey("in", "k" + random.nextInt(3), String.valueOf(random.nextInt(9)), 100 + 3L * i);
         }
     }
 
@@ -251,20 +191,14 @@ class RandomChangesIT {
         try (KafkaStreams app = rig.start(
                 Rig.Mode.EMBEDDED,
                 builder -> {
-                    Consumed<String, String> plain = Consumed.with(null, null);
-                    boolean hasWatermarks = sums.stream().anyMatch(sum -> sum.options.contains(Option.WATERMARKS));
-                    KStream<String, String> stream = builder.stream(
-                            "wide", hasWatermarks ? plain.withWatermarks(Watermarks.ascending()) : plain);
-                    sums.forEach(sum -> sum.addTo(stream)
+                    KStream<String, String> stream = builder.stream("in");
+                    sums.forEach(sum -> sum.addTo(stream.groupByKey())
                             .toStream()
                             .foreach((key, value) -> results.compute(sum.number() + " " + key, (name, old) -> value)));
                 },
                 "state.names",
                 names)) {
             Rig.catchUp(app);
-            if (rig.lines.values("wide").size() == RECORDS) {
-                assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
-            }
         }
     }
 }

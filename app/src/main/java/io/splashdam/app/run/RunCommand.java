@@ -68,7 +68,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--classpath",
             paramLabel = "JAR",
-            description = "Jars and directories with classes, separated by ':'; DIR/* means its jars. Repeatable.")
+            description = "Jars and directories with classes, separated by ':'; repeatable.")
     List<String> classpath = new ArrayList<>();
 
     @Option(
@@ -119,20 +119,13 @@ public final class RunCommand implements Callable<Integer> {
             names = "--exit-at-end",
             description =
                     "Exit when all existing data has been read, processed and written. The last windows are closed, "
-                            + "and their results are written. The exit code is 1 if too many records were dropped as late.")
+                            + "and their results are written.")
     boolean isEnding;
 
     @Option(
             names = "--keep-windows",
             description = "With --exit-at-end: keep open windows open, so that the next run continues them.")
     boolean isKeepingWindows;
-
-    @Option(
-            names = "--backfill",
-            description =
-                    "Like --exit-at-end, but no window closes before the end. Use it for input that is not ordered by"
-                            + " time, such as a snapshot of a database.")
-    boolean isBackfill;
 
     @Option(
             names = "--print",
@@ -176,7 +169,6 @@ public final class RunCommand implements Callable<Integer> {
         if (print != null && !PipelinePicture.FORMATS.contains(print)) {
             throw PipelineSettings.usage("--print " + print + ": expected one of " + PipelinePicture.FORMATS);
         }
-        isEnding |= isBackfill;
         if (isKeepingWindows && !isEnding) {
             throw PipelineSettings.usage("--keep-windows requires --exit-at-end");
         }
@@ -208,9 +200,6 @@ public final class RunCommand implements Callable<Integer> {
         options.computeIfAbsent("listen", key -> listen);
         options.computeIfAbsent("http", key -> http);
         options.computeIfAbsent("console", key -> console);
-        if (isBackfill) {
-            options.put("backfill", "true");
-        }
         if (!classpath.isEmpty()) {
             options.put("classpath", String.join(File.pathSeparator, classpath));
         }

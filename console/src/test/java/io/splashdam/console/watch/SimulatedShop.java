@@ -32,7 +32,6 @@ final class SimulatedShop {
     long clockShiftMs;
     int ordersPerSecond = 100;
     double chargeMs = 8;
-    String lateLoss = "";
     boolean isConsuming = true;
     boolean isReporting = true;
     String group = "billing";
@@ -105,9 +104,7 @@ final class SimulatedShop {
                 Map.of(),
                 "",
                 TOPOLOGY,
-                Map.of(
-                        "charge",
-                        new InstanceReport.Operator(processed, (long) busyMs, 0, Map.of(), Map.of(), "", lateLoss)),
+                Map.of("charge", new InstanceReport.Operator(processed, (long) busyMs, 0, Map.of(), Map.of(), "")),
                 List.of(new InstanceReport.Input("orders", 0, end - processed, lagMs)),
                 List.of());
         return new NodeReport(

@@ -26,7 +26,7 @@ public record CatchUp(Lifecycle app) {
     /** Implements {@link KafkaStreams#awaitCaughtUp}. */
     public boolean await(Duration timeout) throws InterruptedException {
         long deadlineNs = Lifecycle.deadlineNs(timeout);
-        if (!awaitPlanned(deadlineNs)) {
+        if (!app.awaitPrepared(deadlineNs) || !app.started().isPlanned()) {
             return false;
         }
         ProcessorTopology resolved = app.started().checkTopics();
@@ -93,14 +93,7 @@ public record CatchUp(Lifecycle app) {
 
     /** Implements {@link KafkaStreams#endInput}. */
     public boolean endInput(Duration timeout) throws InterruptedException {
-        return !hasStopped()
-                && awaitPlanned(Lifecycle.deadlineNs(timeout))
-                && app.started().endInput(app, timeout)
-                && !hasStopped();
-    }
-
-    private boolean awaitPlanned(long deadlineNs) throws InterruptedException {
-        return app.awaitPrepared(deadlineNs) && app.started().isPlanned();
+        return !hasStopped() && app.started().endInput(app, timeout) && !hasStopped();
     }
 
     private boolean hasStopped() {

@@ -117,8 +117,7 @@ public final class InstanceReporter {
                             sums.errors(),
                             dropped.getOrDefault(name, Map.of()),
                             frames.getOrDefault(name, Map.of()),
-                            stuck.getOrDefault(name, ""),
-                            context.lateLoss(name, sums.records()).orElse("")));
+                            stuck.getOrDefault(name, "")));
         }
         return operators;
     }

@@ -230,10 +230,6 @@ public final class Lifecycle {
     private void onPrepared(@Nullable Throwable cause) {
         boolean isStarting;
         synchronized (this) {
-            if (cause != null) {
-                // Those who wait for the start must find its failure.
-                recordFailure(cause);
-            }
             isPreparing = false;
             notifyAll();
             isStarting = cause == null && state() == State.REBALANCING;
@@ -285,11 +281,6 @@ public final class Lifecycle {
         public void rebalancing() {
             onRebalancing();
             states.deliver();
-        }
-
-        @Override
-        public boolean knowsAllPartitions() {
-            return started().knowsAllPartitions();
         }
 
         @Override
@@ -477,11 +468,6 @@ public final class Lifecycle {
     /** Implements {@link KafkaStreams#awaitEnd}. */
     public void awaitEnd() throws InterruptedException {
         await(State.NOT_RUNNING, ChronoUnit.FOREVER.getDuration());
-        throwIfFailed();
-    }
-
-    /** Throws a {@link StreamsException} whose cause is the {@link #failure}, if there is one. */
-    public void throwIfFailed() {
         Throwable cause = failure;
         if (cause != null) {
             throw new StreamsException(

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
@@ -55,8 +54,6 @@ public final class ChangeCheck {
         this.settings = settings;
         this.logClient = logClient;
         this.names = StateNames.of(settings);
-if (settings.text("processing.order").equals("time") && !settings.isOn("backfill")) {
-new Upstream(topology).joinWithShortGrace().ifPresent(problem -> { throw new StartFailure(problem + ". To join such records with null, as Kafka Streams does, set processing.order=arrival"); }); }
 
         compare(topology);
         if (!plan.conflicts().isEmpty()) {
@@ -79,14 +76,7 @@ new Upstream(topology).joinWithShortGrace().ifPresent(problem -> { throw new Sta
         expectOrder(settings, orderWith.apply(exchange.exchange()));
         declared = DeclaredState.of(topology, settings, exchange.exchange());
         stored = topics.isEmpty()
-                ? new StoredState(
-                        definitions,
-                        Set.of(),
-                        Set.of(),
-                        any -> false,
-                        any -> false,
-                        any -> false,
-                        (store, placement) -> false)
+                ? new StoredState(definitions, Set.of(), Set.of(), any -> false, any -> false, any -> false)
                 : new StateReader(logClient, applicationId)
                         .read(topics, definitions, Comparison.storedNames(declared, names));
         plan = StatePlan.of(
@@ -102,10 +92,6 @@ new Upstream(topology).joinWithShortGrace().ifPresent(problem -> { throw new Sta
      * @throws StartFailure if not
      */
     public static void expectOrder(AppSettings settings, OrderPlan order) {
-        if (settings.isOn("backfill") && !settings.text("processing.order").equals("time")) {
-            throw new StartFailure("backfill=true requires processing.order=time, but application "
-                    + settings.applicationId() + " has arrival; change one of these settings");
-        }
         if (!order.gaps().isEmpty() && settings.text("processing.order").equals("time")) {
             throw new StartFailure("The results of application " + settings.applicationId()
                     + " would depend on which task is faster, because "

@@ -32,12 +32,6 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 .anyMatch(store -> store.definition().losesOrderOf(stored.definition(names.storedName(store.name()))));
     }
 
-    /** Returns true if the keys of a store may go to other tasks than those with their entries. */
-    boolean movesKeys(DeclaredState.Store store) {
-        return stored.movesKeys()
-                .test(names.storedName(store.name()), store.definition().get(StoreDefinition.PLACEMENT));
-    }
-
     /** Returns the names under which the stores and repartition topics of a topology keep their data. */
     static Set<String> storedNames(DeclaredState declared, StateNames names) {
         return Stream.concat(
@@ -74,7 +68,6 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                         .changesSince(
                                 before,
                                 GeneratedNames.isGenerated(store.name()),
-                                movesKeys(store),
                                 stored.definitions().values())
                 : List.of();
         boolean isSame = changes.isEmpty() && !before.isGivenUp();

@@ -163,11 +163,6 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         if (!unordered.isEmpty()) {
             fields.put(StoreDefinition.EXCHANGE, exchange.toString());
         }
-        if (part.storesByKey().contains(spec.name())) {
-            fields.put(
-                    StoreDefinition.PLACEMENT,
-                    Placement.of(topology, sources.stream().filter(part.sources()::contains)));
-        }
         fields.put(StoreDefinition.METHOD, call == null ? "" : call.method());
         fields.put(StoreDefinition.POSITION, String.valueOf(position));
         fields.put(
@@ -203,13 +198,6 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             fields.put(StoreDefinition.VALUE_FORMAT, Objects.toString(Codecs.format(values), ""));
         }
         fields.put(StoreDefinition.WINDOWS, serdes.windows());
-        if (!serdes.windows().isEmpty()) {
-            fields.put(
-                    StoreDefinition.EMIT,
-                    serdes.release() == StoreSerdes.Release.BY_EVENT_TIME
-                            ? StoreDefinition.ON_CLOSE
-                            : "onWindowUpdate");
-        }
         fields.put(
                 StoreDefinition.WINDOW_SIZE, serdes.windowSizeMs() == 0 ? "" : String.valueOf(serdes.windowSizeMs()));
         fields.put(StoreDefinition.GRACE, serdes.windows().isEmpty() ? "" : String.valueOf(serdes.graceMs()));

@@ -1,17 +1,12 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.changelog.ChangelogReader;
-import io.splashdam.streams.engine.changes.Placement.Producers;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.ResetMarker;
-import io.splashdam.streams.engine.task.PartitionHash;
-import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,10 +26,6 @@ final class StateReader {
 
     private static final Pattern OF_TABLE = Pattern.compile("(.+)-STATE-STORE-[0-9]{10}");
 
-    /** The offsets at each end of a partition that show how its producers partition. */
-    private static final int SAMPLED_OFFSETS = 10_000;
-
-    private final Map<String, Producers> producers = new HashMap<>();
     private final LogClient logClient;
     private final String applicationId;
     private @Nullable Map<TopicPartition, Long> offsets;
@@ -65,53 +56,7 @@ final class StateReader {
             }
         }
         return new StoredState(
-                definitions,
-                changelogs,
-                repartitions,
-                this::isWritten,
-                this::hasUnread,
-                this::isProcessed,
-                (store, placement) -> Placement.movesKeys(
-                                definitions
-                                        .getOrDefault(store, StoreDefinition.UNKNOWN)
-                                        .get(StoreDefinition.PLACEMENT),
-                                placement,
-                                topic -> topics.contains(topic)
-                                        ? producers.computeIfAbsent(topic, this::sample)
-                                        : Producers.UNKNOWN)
-                        && logClient.partitionCount(EngineConfig.changelogTopic(applicationId, store)) != 1);
-    }
-
-    private Producers sample(String topic) {
-        Set<Producers> found = EnumSet.noneOf(Producers.class);
-        int count = logClient.partitionCount(topic);
-        for (int number = 0; number < count; number++) {
-            int partition = number;
-            readEnds(
-                    topic,
-                    partition,
-                    (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> found.add(
-                            PartitionHash.partition(key, keyAt, keyLength, count) == partition
-                                    ? Producers.HASH
-                                    : Producers.OTHER));
-            if (found.contains(Producers.OTHER)) {
-                return Producers.OTHER;
-            }
-        }
-        return found.isEmpty() ? Producers.UNKNOWN : Producers.HASH;
-    }
-
-    private void readEnds(String topic, int partition, ChangelogReader.RecordReceiver receiver) {
-        try (ChangelogReader reader = logClient.changelog(topic, partition)) {
-            long first = reader.beginningOffset();
-            long end = reader.endOffset();
-            for (long at = first; at < end; ) {
-                at = Math.max(reader.read(at, receiver), reader.beginningOffset());
-                at = at < first + SAMPLED_OFFSETS ? at : Math.max(at, end - SAMPLED_OFFSETS);
-            }
-        } catch (LogAccessFailure e) {
-// The application may no longer be allowed to read an earlier input, whose producers then stay unknown.
-if (LogAccessFailure.isTimeout(e)) { throw e; } }
+                definitions, changelogs, repartitions, this::isWritten, this::hasUnread, this::isProcessed);
     }
 
     private boolean isGeneratedStore(String store) {

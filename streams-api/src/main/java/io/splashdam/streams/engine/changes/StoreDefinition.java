@@ -67,14 +67,6 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The input topics, separated by commas. */
     public static final String INPUTS = "inputs";
 
-    /** See {@link Placement}. */
-    static final String PLACEMENT = "partitioning";
-
-    /** When the results of windows are forwarded: {@link #ON_CLOSE}, or on each update. */
-    static final String EMIT = "emit.strategy";
-
-    static final String ON_CLOSE = "onWindowClose";
-
     /** The place among the stores of the topology, from 0. */
     static final String POSITION = "position";
 
@@ -146,11 +138,9 @@ public record StoreDefinition(Map<String, String> fields) {
      * Returns the changes since {@code stored} that can make results wrong, in words.
      *
      * @param isGenerated true if the name of the store may have belonged to another operator
-     * @param movesKeys see {@link Placement#movesKeys}
      * @param all the recorded definitions of all stores
      */
-    List<String> changesSince(
-            StoreDefinition stored, boolean isGenerated, boolean movesKeys, Collection<StoreDefinition> all) {
+    List<String> changesSince(StoreDefinition stored, boolean isGenerated, Collection<StoreDefinition> all) {
         List<String> compared = new ArrayList<>(List.of(KIND, KEYS, VALUES, CHANGELOG, SUB_TOPOLOGY));
         compared.add(get(WINDOWS).isEmpty() || stored.get(WINDOWS).isEmpty() ? WINDOW_SIZE : WINDOWS);
         // A longer grace period opens closed windows again, whose entries may have expired.
@@ -158,14 +148,6 @@ public record StoreDefinition(Map<String, String> fields) {
                 && stored.get(GRACE).matches("[0-9]+")
                 && Long.parseLong(get(GRACE)) > Long.parseLong(stored.get(GRACE))) {
             compared.add(GRACE);
-        }
-        if (movesKeys) {
-            compared.add(PLACEMENT);
-        }
-        // Open windows would never be emitted without a further record, and emitted sessions would never be deleted.
-        if (stored.get(EMIT).equals(ON_CLOSE)
-                || (stored.fields.containsKey(EMIT) && get(KIND).equals("session"))) {
-            compared.add(EMIT);
         }
         if (losesOrderOf(stored)) {
             compared.add(EXCHANGE);

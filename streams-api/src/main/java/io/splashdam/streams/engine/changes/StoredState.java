@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
  * @param isWritten tests whether the changelog of a store has ever had a record
  * @param hasUnread tests whether a repartition topic has records that the application has not processed
  * @param isProcessed tests whether the application has processed records of a topic, given by its name in the log
- * @param movesKeys tests whether a new {@link Placement} may move the keys of a store. The store is the first argument
  */
 record StoredState(
         Map<String, StoreDefinition> definitions,
@@ -27,8 +25,7 @@ record StoredState(
         Set<String> repartitions,
         Predicate<String> isWritten,
         Predicate<String> hasUnread,
-        Predicate<String> isProcessed,
-        BiPredicate<String, String> movesKeys) {
+        Predicate<String> isProcessed) {
 
     StoreDefinition definition(String store) {
         return definitions.getOrDefault(store, StoreDefinition.UNKNOWN);

@@ -19,17 +19,11 @@ final class DslCogroupSessions<K, A> implements SessionWindowedCogroupedKStream<
 
     private final DslCogroup<K, A> cogrouped;
     private final WindowCut.Sessions windows;
-    private final @Nullable String lateTopic;
 
-    DslCogroupSessions(DslCogroup<K, A> cogrouped, WindowCut.Sessions windows, @Nullable String lateTopic) {
+    DslCogroupSessions(DslCogroup<K, A> cogrouped, WindowCut.Sessions windows) {
+
         this.cogrouped = cogrouped;
         this.windows = windows;
-        this.lateTopic = lateTopic;
-    }
-
-    @Override
-    public SessionWindowedCogroupedKStream<K, A> withLateRecords(String topic) {
-        return new DslCogroupSessions<>(cogrouped, windows, Objects.requireNonNull(topic, "topic can't be null"));
     }
 
     @Override
@@ -62,7 +56,6 @@ final class DslCogroupSessions<K, A> implements SessionWindowedCogroupedKStream<
         var merger = (Merger<Object, @Nullable Object>) (Merger<?, ?>) sessionMerger;
         return cogrouped.windowed(
                 windows,
-                lateTopic,
                 given(named),
                 materialized,
                 (store, add) -> windows.aggregate(

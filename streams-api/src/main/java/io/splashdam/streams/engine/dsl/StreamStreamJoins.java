@@ -120,12 +120,8 @@ final class StreamStreamJoins<K, V1, V2, R> {
         String waiting = (isLeftOuter || isRightOuter) && windows.waitsForMatches()
                 ? addWaiting(leftGenerated, keys, leftSide)
                 : null;
-        var leftPlan =
-                new StreamStreamJoin.SideConfig(windows, true, isLeftOuter, leftSide, rightSide, waiting, joiner);
-        var rightPlan =
-                new StreamStreamJoin.SideConfig(windows, false, isRightOuter, leftSide, rightSide, waiting, joiner);
-        addBuffer(leftBuffer, left, leftPlan);
-        addBuffer(rightBuffer, right, rightPlan);
+        addBuffer(leftBuffer, left, leftSide);
+        addBuffer(rightBuffer, right, rightSide);
         addLate(leftBuffer, leftSide);
         addLate(rightBuffer, rightSide);
         String joinThis = how.named() != null ? how.named().name() + leftSuffix : leftGenerated;
@@ -133,12 +129,12 @@ final class StreamStreamJoins<K, V1, V2, R> {
         graph.add(new ProcessorNode(
                 joinThis,
                 List.of(leftBuffer),
-                StreamStreamJoin.of(leftPlan),
+                StreamStreamJoin.of(plan(true, isLeftOuter, leftSide, rightSide, waiting)),
                 waiting == null ? List.of(rightSide.store()) : List.of(rightSide.store(), waiting)));
         graph.add(new ProcessorNode(
                 joinOther,
                 List.of(rightBuffer),
-                StreamStreamJoin.of(rightPlan),
+                StreamStreamJoin.of(plan(false, isRightOuter, leftSide, rightSide, waiting)),
                 waiting == null ? List.of(leftSide.store()) : List.of(leftSide.store(), waiting)));
         graph.add(new ProcessorNode(merge, List.of(joinThis, joinOther), PassThrough.factory(), List.of()));
         graph.builder().join(merge, left, right);
@@ -154,12 +150,9 @@ final class StreamStreamJoins<K, V1, V2, R> {
         return merge;
     }
 
-    private void addBuffer(String name, String parent, StreamStreamJoin.SideConfig side) {
+    private void addBuffer(String name, String parent, JoinBuffer.Side side) {
         graph.add(new ProcessorNode(
-                name,
-                List.of(parent),
-                JoinBuffer.of(side, how.lateTopic() != null),
-                List.of(side.mine().store())));
+                name, List.of(parent), JoinBuffer.of(side, how.lateTopic() != null), List.of(side.store())));
     }
 
     /**
@@ -256,5 +249,10 @@ final class StreamStreamJoins<K, V1, V2, R> {
                                 .withChangelogConfig(how.changelogConfig()),
                         StoreSerdes.ofBuffer(keys, left.valueSerde()));
         return name + "-store";
+    }
+
+    private StreamStreamJoin.SideConfig plan(
+            boolean isLeft, boolean isOuter, JoinBuffer.Side left, JoinBuffer.Side right, @Nullable String waiting) {
+        return new StreamStreamJoin.SideConfig(windows, isLeft, isOuter, left, right, waiting, joiner);
     }
 }

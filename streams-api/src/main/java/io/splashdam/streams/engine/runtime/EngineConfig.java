@@ -111,12 +111,6 @@ public record EngineConfig(
         return number("timestamp.ahead.max.ms", DEFAULT_MAX_AHEAD_MS);
     }
 
-    /** Returns {@code backfill}: only the end of the input closes windows. */
-    public boolean isBackfill() {
-        return Boolean.parseBoolean(
-                String.valueOf(serdes.appConfigs().get("backfill")).trim());
-    }
-
     /** Returns {@code exchange.buffer.bytes}: the memory of a thread for records that wait for other writers. */
     public long maxWaitingBytes() {
         return number("exchange.buffer.bytes", DEFAULT_WAITING_BYTES);

@@ -32,10 +32,8 @@ import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
-import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import io.splashdam.streams.errors.ExceptionHandlers;
@@ -329,15 +327,12 @@ public final class TaskBuilder {
         if (!(node.operator() instanceof OperatorFactory factory)) {
             throw new TopologyException("processor " + node.name() + " has no operator");
         }
-        if (stores != null && (order.isOrdered(part.id()) || isOrderOfTime())) {
+        if (stores != null && order.isOrdered(part.id())) {
             node.stores().stream()
                     .filter(name ->
                             part.stores().stream().anyMatch(spec -> spec.name().equals(name)))
                     .forEach(name ->
                             stores.store(name).setClock(taskProgress.clock().of(node.name())::timeOf));
-        }
-        if (environment.order().isBackfill() && node.stores().stream().anyMatch(this::closesByTime)) {
-            taskProgress.clock().of(node.name()).stop();
         }
         return meter.of(node.name()).call(() -> factory.create(new Context(node, stores)));
     }
@@ -377,24 +372,10 @@ public final class TaskBuilder {
         return operator;
     }
 
-    /** A test driver needs no plan for this order, but its operators must give the same results. */
-    private boolean isOrderOfTime() {
-        Object given = environment.serdes().appConfigs().get("processing.order");
-        return given == null
-                ? !Profile.isKafkaStreams()
-                : given.toString().trim().equals("time");
-    }
-
-    /** Returns true for a store with windows, or with records that event time releases. */
-    private boolean closesByTime(String store) {
-        StoreSerdes meaning = topology.storeSerdes(store);
-        return !meaning.windows().isEmpty() || meaning.release() == StoreSerdes.Release.BY_EVENT_TIME;
-    }
-
     /** A reader waits only for the writers that the plan knows. */
     private void expectNoOrderedReader(SinkNode sink, String topic) {
         // With watermarks, an application has a plan although it has given up the order.
-        if (!isOrderOfTime()) {
+        if ("arrival".equals(environment.serdes().appConfigs().get("processing.order"))) {
             return;
         }
         order.orderedReader(part.id(), topic).ifPresent(reader -> {

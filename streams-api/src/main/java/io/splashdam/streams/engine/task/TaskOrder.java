@@ -9,11 +9,10 @@ import java.util.function.LongPredicate;
  *
  * @param sequencer is shared by all tasks that exchange records in memory
  * @param isFuture returns true for a timestamp that must not advance the time
- * @param isBackfill true if only the end of the input closes windows
  */
-public record TaskOrder(OrderPlan plan, Sequencer sequencer, LongPredicate isFuture, boolean isBackfill) {
+public record TaskOrder(OrderPlan plan, Sequencer sequencer, LongPredicate isFuture) {
     /** Returns the order of a task that takes its records as they come. */
     public static TaskOrder none() {
-        return new TaskOrder(OrderPlan.ARRIVAL, new Sequencer(), any -> false, false);
+        return new TaskOrder(OrderPlan.ARRIVAL, new Sequencer(), any -> false);
     }
 }

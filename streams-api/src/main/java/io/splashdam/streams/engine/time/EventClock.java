@@ -36,27 +36,15 @@ public final class EventClock {
     /** The last watermark that the operator has received. */
     long timeMs = WatermarkInput.NONE;
 
-    boolean isStopped;
-
     EventClock(String node, boolean usesWatermarks, LongPredicate isFuture) {
         this.node = node;
         this.usesWatermarks = usesWatermarks;
         this.isFuture = isFuture;
     }
 
-    /** Lets neither records nor watermarks advance the time. */
-    public void stop() {
-        isStopped = true;
-    }
-
-    /** Returns true if a timestamp advances no time, whatever is held. */
-    public boolean ignores(long timestampMs) {
-        return isStopped || isFuture.test(timestampMs);
-    }
-
     /** Returns the time to which a timestamp may advance the node, or -1. */
     public long timeOf(long timestampMs) {
-        return ignores(timestampMs) ? WatermarkInput.NONE : Math.min(timestampMs, heldBeforeMs);
+        return isFuture.test(timestampMs) ? WatermarkInput.NONE : Math.min(timestampMs, heldBeforeMs);
     }
 
     /** Returns the stream time of an operator after it has received a record. With watermarks it does not change. */

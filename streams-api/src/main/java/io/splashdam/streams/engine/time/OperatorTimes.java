@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.time;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -25,21 +24,11 @@ public final class OperatorTimes {
 
     public void keep(String name, LongSupplier read, LongConsumer resume) {
         hasTimes = true;
-        add(name, read, resume);
-    }
-
-    /** Keeps the time of a run without watermarks. A watermark behind that time must not open its closed windows again. */
-    public void inherit(String name, LongConsumer resume) {
-        LongAccumulator inheritedMs = new LongAccumulator(Math::max, WatermarkInput.NONE);
-        add(name, inheritedMs::get, resume.andThen(inheritedMs::accumulate));
-    }
-
-    private void add(String name, LongSupplier read, LongConsumer resume) {
         // The metadata is limited to 4 KiB, and generated names are long.
         String entry = PREFIX + Integer.toUnsignedString(name.hashCode(), Character.MAX_RADIX);
         if (times.putIfAbsent(entry, new Time(read, resume)) != null) {
             // The operators of a cogroup share a store, but each has its own time.
-            add(name + "+", read, resume);
+            keep(name + "+", read, resume);
         }
     }
 

@@ -211,7 +211,7 @@ public final class TaskClock {
         boolean hasForwarded = false;
         clock.watermarkMs = step.stage.watermarkMs;
         long timeMs = Math.min(clock.watermarkMs, heldMs);
-        if (step.hasTime && timeMs > clock.timeMs && !clock.isStopped) {
+        if (step.hasTime && timeMs > clock.timeMs) {
             clock.timeMs = timeMs;
             hasForwarded = receiver.onWatermark(clock.node, timeMs);
         }

@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.time;
 
-import io.splashdam.state.StoreSpec;
-import java.util.Optional;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -123,43 +121,17 @@ public final class Upstream {
                                         && own.operator().isCustom()))
                 && of(part.sources())
                         .anyMatch(
-                                this::releasesByEventTime);
+                                node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_EVENT_TIME));
     }
 
     private boolean holdsForOwnTopics(SubTopology part, Predicate<String> isAwaited) {
         return of(part.sinks().stream()
                         .filter(sink -> !topology.isRepartition(sink.topic()) && isAwaited.test(sink.topic()))
                         .toList())
-                .anyMatch(this::releasesByEventTime);
+                .anyMatch(node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_EVENT_TIME));
     }
 
-    /**
- * Describes a left or outer join that would drop the records which earlier windows release, because stream time does
- * not wait for them.
- */
-public Optional<String> joinWithShortGrace() {
- for (TopologyNode join : nodes.values()) {
-  if (!releasesByEventTime(join) || stores(join).noneMatch(store -> store.shape().retainsDuplicates())) { continue; }
-  List<TopologyNode> before = of(List.of(join)).skip(1).toList();
-  long heldMs = of(before.stream().filter(this::releasesByEventTime).toList()).flatMap(this::stores).mapToLong(this::openMs).reduce(0, Math::max);
-  if (!hasStore(join, store -> store.graceMs() >= heldMs) && before.stream().noneMatch(node -> node instanceof SourceNode source && source.watermarks() != null)) {
-   return Optional.of("Operator " + topology.nodeLabel(join.name()) + " would drop records as late, because windows before it hold them for " + heldMs + " ms. Read the input with Consumed.withWatermarks, or give the join at least this grace period");
-  }
- }
- return Optional.empty();
-}
-
-private boolean releasesByEventTime(TopologyNode node) { return hasStore(node, store -> store.release() == StoreSerdes.Release.BY_EVENT_TIME); }
-
-private Stream<StoreSpec> stores(TopologyNode node) { return node instanceof ProcessorNode processor ? processor.stores().stream().flatMap(store -> topology.storeSpec(store).stream()) : Stream.empty(); }
-
-/** Returns for how long the window of a record stays open. A join's window is taken to have the record in its middle. */
-private long openMs(StoreSpec store) {
- StoreSerdes windows = topology.storeSerdes(store.name());
- return store.shape().retainsDuplicates() ? (store.shape().retentionMs() + windows.graceMs()) / 2 : windows.windowSizeMs() + windows.graceMs();
-}
-
-/** Returns true if a node has windows or buffers that event time closes. */
+    /** Returns true if a node has windows or buffers that event time closes. */
     public boolean hasWindows(TopologyNode node) {
         return hasStore(
                 node, store -> !store.windows().isEmpty() || store.release() == StoreSerdes.Release.BY_EVENT_TIME);

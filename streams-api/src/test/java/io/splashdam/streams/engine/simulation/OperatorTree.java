@@ -147,11 +147,10 @@ final class OperatorTree {
         return table;
     }
 
-    /** The history covers the input, because Kafka Streams joins older records with null; see LateJoinIT. */
     private KTable<String, String> versioned() {
         return builder.table(
                 name("table"),
-                Materialized.as(Stores.persistentVersionedKeyValueStore(name("store"), Duration.ofHours(1))));
+                Materialized.as(Stores.persistentVersionedKeyValueStore(name("store"), Duration.ofSeconds(2))));
     }
 
     private KGroupedStream<String, String> grouped(int depth) {

@@ -11,7 +11,6 @@ import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
-import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
 import io.splashdam.streams.kstream.StreamJoined;
@@ -132,25 +131,6 @@ class LateRecordsTest {
                 (left, right) -> left + right,
                 JoinWindows.ofTimeDifferenceWithNoGrace(SIZE),
                 StreamJoined.with(STRING, STRING, STRING).withLateRecords("late"));
-        assertThat(late(89, 90, 99)).extracting(TestRecord::value).containsExactly("v89");
-    }
-
-    @Test
-    void ofCogroupedWindowsAndSessions() {
-        var cogrouped = grouped()
-                .<String>cogroup((key, value, all) -> value)
-                .cogroup(
-                        builder.stream("other", Consumed.with(STRING, STRING)).groupByKey(),
-                        (key, value, all) -> value);
-        cogrouped
-                .windowedBy(TimeWindows.ofSizeWithNoGrace(SIZE))
-                .withLateRecords("late")
-                .aggregate(() -> "", Materialized.with(STRING, STRING));
-        cogrouped
-                .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(SIZE))
-                .withLateRecords("late")
-                .aggregate(() -> "", (key, one, other) -> other, Materialized.with(STRING, STRING));
-
-        assertThat(late(89, 99, 100)).extracting(TestRecord::value).containsExactly("v89", "v89", "v99");
+        assertThat(late(80, 81, 99)).extracting(TestRecord::value).containsExactly("v80");
     }
 }

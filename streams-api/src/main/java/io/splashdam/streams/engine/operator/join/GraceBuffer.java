@@ -13,7 +13,6 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.BufferedChange;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.HeldTimes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -44,7 +43,6 @@ public final class GraceBuffer implements Operator {
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final long graceMs;
-    private final EventClock clock;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private boolean isRestored;
@@ -65,8 +63,7 @@ public final class GraceBuffer implements Operator {
         this.keySerde = context.keyCodec(held.store(), held.keySerde());
         this.valueSerde = context.valueCodec(held.store(), held.valueSerde());
         this.graceMs = held.graceMs();
-        this.clock = context.clock();
-        clock.declareHeld(this::oldestHeldMs);
+        context.clock().declareHeld(this::oldestHeldMs);
     }
 
     /**
@@ -115,7 +112,6 @@ public final class GraceBuffer implements Operator {
     @Override
     public boolean endInput() {
         restore();
-        streamTimeMs = Math.max(streamTimeMs, latestMs);
         if (streamTimeMs == TaskProgress.NONE) {
             return false;
         }
@@ -125,9 +121,9 @@ public final class GraceBuffer implements Operator {
 
     private void hold(Row in) {
         long timeMs = in.timestampMs();
-        advance(timeMs);
+        streamTimeMs = Math.max(streamTimeMs, timeMs);
         firstHeldMs = Math.min(firstHeldMs, timeMs);
-
+        latestMs = Math.max(latestMs, timeMs);
         number = (number + 1) & Integer.MAX_VALUE;
         key.clear();
         key.writeByte(0);
@@ -139,11 +135,6 @@ public final class GraceBuffer implements Operator {
         value.clear();
         new BufferedChange(0, timeMs, source, in.headers(), null, null, content).write(value);
         store.put(store.slot(key.array(), 0, key.size()), value.array(), 0, value.size());
-    }
-
-    private void advance(long ofDelayedMs) {
-        latestMs = Math.max(latestMs, ofDelayedMs);
-        streamTimeMs = clock.ignores(ofDelayedMs) ? streamTimeMs : Math.max(streamTimeMs, ofDelayedMs);
     }
 
     /** Joins the records whose delay has ended. Returns false if there are none. */
@@ -196,7 +187,8 @@ public final class GraceBuffer implements Operator {
         isRestored = true;
         try (StateCursor cursor = store.all()) {
             while (cursor.next()) {
-                advance(BufferedChange.read(cursor.value(), store.name()).timestampMs());
+                streamTimeMs = BufferedChange.read(cursor.value(), store.name()).timestampMs();
+                latestMs = streamTimeMs;
                 byte[] held = cursor.key();
                 number = Math.max(number, ByteBuffer.wrap(held).getInt(held.length - NUMBER_BYTES));
             }

@@ -28,9 +28,6 @@ public final class JoinBuffer implements Operator {
     private final EventClock clock;
     private final LateRecords late;
     private final long retentionMs;
-    private final StreamStreamJoin.SideConfig plan;
-    private final JoinTime time;
-    private final boolean isLateKept;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final ByteSink key = new ByteSink(64);
@@ -47,17 +44,12 @@ public final class JoinBuffer implements Operator {
             @Nullable Serde<?> keySerde,
             @Nullable Serde<?> valueSerde) {}
 
-    private JoinBuffer(OperatorContext context, StreamStreamJoin.SideConfig plan, boolean isLateKept) {
-        Side side = plan.mine();
-        this.plan = plan;
-        this.isLateKept = isLateKept;
+    private JoinBuffer(OperatorContext context, Side side, boolean isLateKept) {
         this.output = context.output();
         this.store = new RawWindowStore(context.store(side.store()));
         this.taskProgress = context.progress();
         this.clock = context.clock();
-        this.late = LateRecords.of(context, isLateKept, plan.windows().gracePeriodMs());
-        this.time = plan.time(context);
-        time.add(store);
+        this.late = LateRecords.of(context, isLateKept);
         this.retentionMs = context.store(side.store()).spec().shape().retentionMs();
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
@@ -70,42 +62,24 @@ public final class JoinBuffer implements Operator {
     /**
      * Returns a factory for one side of a join.
      *
-     * @param isLateKept true if late records go to a node of their own, and give no results; see {@link
+     * @param isLateKept true if records that are too late for the store go to a node of their own; see {@link
      *     LateRecords}
      */
-    public static OperatorFactory of(StreamStreamJoin.SideConfig plan, boolean isLateKept) {
-        return context -> new JoinBuffer(context, plan, isLateKept);
+    public static OperatorFactory of(Side side, boolean isLateKept) {
+        return context -> new JoinBuffer(context, side, isLateKept);
     }
 
     @Override
     public void process(Row in) {
-        if (!in.key().isNull() && !in.value().isNull()) {
-            join(in);
+        output.forward(in);
+        if (in.key().isNull()) {
             return;
         }
-        output.forward(in);
-        if (!in.key().isNull() && !taskProgress.usesWatermarks()) {
+        if (!in.value().isNull()) {
+            put(in);
+        } else if (!taskProgress.usesWatermarks()) {
             store.advance(clock.timeOf(in.timestampMs()));
         }
-    }
-
-    /** A late record still meets the partners that are left. It is saved only if there are none. */
-    private void join(Row in) {
-        // Kafka Streams reports only the records that are too old for their own store.
-        boolean isExact = isLateKept || store.entries().hasClock();
-long lateUpToMs = isExact
-                ? time.lateUpToMs(plan.afterMs(), plan.windows().gracePeriodMs())
-                : Math.max(store.streamTimeMs(), in.timestampMs()) - retentionMs;
-        boolean isLate = in.timestampMs() <= lateUpToMs;
-        long matches = time.matches();
-        time.isRecordLate = isLate && isExact;
-output.forward(in);
-boolean hasMatched = time.matches() > matches;
-if (!isLate || hasMatched || !isLateKept) { put(in); }
-        if (isLate) {
-            late.addMissedWindow(in.timestampMs(), in.timestampMs());
-        }
-        late.finishRecord(in, hasMatched, lateUpToMs, isLate ? time.latestMs() : TaskProgress.NONE);
     }
 
     private void put(Row in) {
@@ -120,5 +94,13 @@ if (!isLate || hasMatched || !isLateKept) { put(in); }
                 bytes.bytes(),
                 bytes.at(),
                 bytes.length());
+        // With watermarks, the store keeps the records at the limit of its retention.
+        long closedUpToMs = store.streamTimeMs() - retentionMs - (taskProgress.usesWatermarks() ? 1 : 0);
+        if (timestampMs <= closedUpToMs) {
+            // The record was joined with the stored records of the other side, but later records of that side will not
+            // find it.
+            late.addMissedWindow(timestampMs, timestampMs);
+        }
+        late.finishRecord(in, false, closedUpToMs, store.streamTimeMs());
     }
 }

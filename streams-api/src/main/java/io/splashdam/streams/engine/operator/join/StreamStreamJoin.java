@@ -47,10 +47,6 @@ public final class StreamStreamJoin implements Operator {
     private final Codec<?> otherSerde;
     private final long beforeMs;
     private final long afterMs;
-
-    /** False if records without a match are treated as in Kafka Streams. */
-    private final boolean isExact;
-
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private final SlotList found = new SlotList();
@@ -81,16 +77,7 @@ public final class StreamStreamJoin implements Operator {
             JoinBuffer.Side right,
             @Nullable String waiting,
             Joiner joiner) {
-        JoinTime time(OperatorContext context) {
-            return context.shared(left.store() + " time", JoinTime::new);
-        }
-
-        /** Returns for how long after a record of this side its partners can occur. */
-        long afterMs() {
-            return isLeft ? windows.afterMs() : windows.beforeMs();
-        }
-
-        public JoinBuffer.Side mine() {
+        JoinBuffer.Side mine() {
             return isLeft ? left : right;
         }
 
@@ -109,7 +96,7 @@ public final class StreamStreamJoin implements Operator {
         this.plan = plan;
         this.others = new RawWindowStore(context.store(plan.other().store()));
         this.waiting = plan.waiting() == null ? null : new WaitingRecords(context.store(plan.waiting()));
-        this.time = plan.time(context);
+        this.time = plan.waiting() == null ? new JoinTime() : context.shared(plan.waiting(), JoinTime::new);
         this.keySerde = context.keyCodec(plan.mine().store(), plan.mine().keySerde());
         this.otherKeySerde = context.keyCodec(plan.other().store(), plan.other().keySerde());
         this.valueSerde = context.valueCodec(plan.mine().store(), plan.mine().valueSerde());
@@ -121,12 +108,7 @@ public final class StreamStreamJoin implements Operator {
             clock.declareHeld(() -> time.oldestWaitingMs(Objects.requireNonNull(waiting)));
         }
         this.beforeMs = plan.isLeft() ? windows.beforeMs() : windows.afterMs();
-        this.afterMs = plan.afterMs();
-        this.isExact = taskProgress.usesWatermarks() || others.entries().hasClock();
-        if (isExact && waiting != null) {
-            // The last record that is not late must still find its earliest partner.
-            others.keepLimit();
-        }
+        this.afterMs = plan.isLeft() ? windows.afterMs() : windows.beforeMs();
     }
 
     /** Returns a factory for one side of the join. */
@@ -136,7 +118,7 @@ public final class StreamStreamJoin implements Operator {
 
     @Override
     public void process(Row in) {
-        if (waiting != null && !taskProgress.usesWatermarks()) {
+        if (!taskProgress.usesWatermarks()) {
             time.advance(clock.timeOf(in.timestampMs()));
         }
         if (in.value().isNull() || (in.key().isNull() && !plan.isOuter())) {
@@ -204,8 +186,8 @@ public final class StreamStreamJoin implements Operator {
             int slot = found.slot(i);
             if (entries.isPresent(slot)) {
                 hasMatched = true;
-                time.onMatched(found.timeMs(i));
                 if (waiting != null) {
+                    time.onMatched(found.timeMs(i));
                     waiting.removeMatched(found.timeMs(i), !plan.isLeft(), otherKey.toArray(otherKeySerde, key));
                 }
                 Object other =
@@ -213,7 +195,7 @@ public final class StreamStreamJoin implements Operator {
                 emit(in, other, Math.max(timestampMs, found.timeMs(i)));
             }
         }
-        if (!hasMatched && plan.isOuter() && !time.isRecordLate) {
+        if (!hasMatched && plan.isOuter()) {
             await(in);
         }
     }
@@ -221,8 +203,7 @@ public final class StreamStreamJoin implements Operator {
     private void await(Row in) {
         long timestampMs = in.timestampMs();
         // Kafka Streams ignores the grace period here, although a match may still arrive.
-        long graceMs = isExact ? plan.windows().gracePeriodMs() : 0;
-        
+        long graceMs = taskProgress.usesWatermarks() ? plan.windows().gracePeriodMs() : 0;
         if (waiting == null || Math.max(0L, timestampMs + afterMs + graceMs) < time.streamTimeMs()) {
             emit(in, null, timestampMs);
         } else {
@@ -257,7 +238,7 @@ public final class StreamStreamJoin implements Operator {
         long graceMs = plan.windows().gracePeriodMs();
         // Kafka Streams may release a record long after its time. Behind a watermark, it would then be late.
         // The delay also depends on restarts, which must not change the results of an ordered task.
-
+        boolean isExact = taskProgress.usesWatermarks() || others.entries().hasClock();
         long shortestMs = (isExact ? Math.min(beforeMs, afterMs) : afterMs) + graceMs;
         if (!time.mayHaveExpired(shortestMs)) {
             return false;

@@ -76,7 +76,7 @@ public final class SessionAggregate implements Operator {
         store.keepIndex(gapMs);
         this.graceMs = windows.gracePeriodMs();
         this.folds = folds;
-        this.late = LateRecords.of(context, changes.isLateForwarded(), windows.gracePeriodMs());
+        this.late = LateRecords.of(context, changes.isLateForwarded());
         this.taskProgress = context.progress();
         this.clock = context.clock();
         this.drops = context.drops();

@@ -74,7 +74,7 @@ public final class SlidingAggregate implements Operator {
         this.taskProgress = context.progress();
         this.clock = context.clock();
         this.drops = context.drops();
-        this.late = LateRecords.of(context, changes.isLateForwarded(), windows.gracePeriodMs());
+        this.late = LateRecords.of(context, changes.isLateForwarded());
         this.folding = folding;
         this.differenceMs = windows.timeDifferenceMs();
         this.graceMs = windows.gracePeriodMs();

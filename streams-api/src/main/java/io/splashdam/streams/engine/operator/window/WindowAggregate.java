@@ -61,12 +61,8 @@ public final class WindowAggregate implements Operator {
         RawWindowStore windowed = new RawWindowStore(table.store());
 
         this.drops = context.drops();
-        this.slots = new WindowSlots(
-                windows,
-                windowed,
-                table,
-                context,
-                LateRecords.of(context, changes.isLateForwarded(), windows.gracePeriodMs()));
+        this.slots =
+                new WindowSlots(windows, windowed, table, context, LateRecords.of(context, changes.isLateForwarded()));
         this.closed = table.isOnClose() ? new ClosedWindowEmitter(windowed, table, (TimeWindows) windows) : null;
         this.folding = folding;
         table.declareHeld(context.clock(), windowed::latestStartMs, slots::firstOpenMs);

@@ -94,8 +94,6 @@ final class WindowedTable {
         this.mayKeepExpired = changes.requirements().hasCache(context) && spec.isCached() && !isExact;
         if (!isOnClose) {
             keepExpired();
-        } else if (store.hasClock()) {
-            store.keepRestored();
         }
         StoreShape shape = store.spec().shape();
         this.keyFrontBytes = shape.prefixBytes();

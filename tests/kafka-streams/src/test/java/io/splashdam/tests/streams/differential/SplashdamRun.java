@@ -1,6 +1,5 @@
 package io.splashdam.tests.streams.differential;
 
-import io.splashdam.streams.ArrivalDriver;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TestInputTopic;
 import io.splashdam.streams.TestOutputTopic;
@@ -52,7 +51,8 @@ final class SplashdamRun {
     }
 
     Map<String, List<String>> run(List<Inputs.Step> steps, Collection<String> inputTopics) {
-        try (TopologyTestDriver driver = ArrivalDriver.of(topology, handlers)) {
+        try (TopologyTestDriver driver = new TopologyTestDriver(
+                topology, Serdes.String(), Serdes.String(), 0L, TopologyTestDriver.NO_CACHE, handlers)) {
             Map<String, TestInputTopic<String, String>> inputs = new TreeMap<>();
             inputTopics.forEach(
                     topic -> inputs.put(topic, driver.createInputTopic(topic, Serdes.String(), Serdes.String())));
