@@ -82,6 +82,23 @@ class GrowingTopicsIT {
         });
     }
 
+    /** It must not call {@code awaitCaughtUp} at the end, which looks for new partitions itself. */
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED", "MEMBER"})
+    void recordsDoNotOvertakeThoseOfANewPartition(Mode mode) throws Exception {
+        Rig.catchUp(rig.start(
+                mode,
+                builder -> builder.stream("in")
+                        .repartition(Repartitioned.numberOfPartitions(1))
+                        .to("out")));
+
+        rig.grow("in", 2);
+        List<String> values = IntStream.range(0, 200).mapToObj(String::valueOf).toList();
+        values.forEach(value -> rig.lines.writeByKey("in", value, value, Long.parseLong(value)));
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).isEqualTo(values));
+    }
+
     @ParameterizedTest
     @CsvSource({"EMBEDDED, local", "EMBEDDED, topic", "STANDALONE, local"})
     void sourcesReadNewPartitionsAndTopics(Mode mode, String exchange) throws Exception {

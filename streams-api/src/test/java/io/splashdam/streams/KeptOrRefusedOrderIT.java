@@ -163,7 +163,7 @@ class KeptOrRefusedOrderIT {
                 .join(client.<String, String>table("responses"), String::concat)
                 .to("out");
         StreamsBuilder server = new StreamsBuilder();
-        server.stream("requests").to("responses");
+        server.stream("requests").repartition().to("responses");
         var both = List.of(
                 new OrderPlan.Application("client", client.build()),
                 new OrderPlan.Application("server", server.build()));

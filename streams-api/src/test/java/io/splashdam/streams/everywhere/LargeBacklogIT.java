@@ -146,7 +146,8 @@ class LargeBacklogIT {
             for (long sum = 0; sum < RECORDS; ) {
                 var polled = consumer.poll(PROGRESS_TIMEOUT);
                 assertThat(instances).as("the instances run; see %s", temp).allMatch(Process::isAlive);
-                assertThat(polled.isEmpty())
+                // A poll returns at once, and without records, if it has only passed a transaction marker.
+                assertThat(polled.nextOffsets().isEmpty())
                         .as("the counts have stopped at %,d of %,d; see %s", sum, RECORDS, temp)
                         .isFalse();
                 for (var record : polled) {

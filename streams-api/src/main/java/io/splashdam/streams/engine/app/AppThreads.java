@@ -337,6 +337,11 @@ public final class AppThreads {
         return topology;
     }
 
+    /** See {@link GrowthCheck#isUnchanged}. Thread-safe. */
+    boolean knowsAllPartitions() {
+        return Objects.requireNonNull(topicWatch).knowsAllPartitions();
+    }
+
     /** Looks for new partitions and topics now, and returns the topology that reads them. Thread-safe. */
     ProcessorTopology checkTopics() {
         TopicWatch watch = topicWatch;

@@ -284,6 +284,11 @@ public final class Lifecycle {
         }
 
         @Override
+        public boolean knowsAllPartitions() {
+            return started().knowsAllPartitions();
+        }
+
+        @Override
         public boolean waitsForCluster() {
             return context.waitsForCluster() && !context.settings().given().containsKey("cluster.timeout.ms");
         }

@@ -50,6 +50,7 @@ final class TopicWatch implements AutoCloseable {
     private final Consumer<Plan> onChange;
     private final Map<String, Integer> firstPartitions;
     private final Thread thread;
+    private final GrowthCheck growth;
     private volatile Plan plan;
     private volatile Map<String, Integer> globalPartitions = Map.of();
     private volatile @Nullable StartFailure failure;
@@ -82,6 +83,8 @@ final class TopicWatch implements AutoCloseable {
         this.firstPartitions = partitions(topology, topology.subTopologies());
         separate.read(context.members(topology, exchange));
         this.plan = plan(topology, firstPartitions);
+        this.growth = new GrowthCheck(config.applicationId(), logClient, this::request);
+        growth.setPlanned(growth.read(plan.tasks().order()));
         separate.record(plan.tasks(), clock.millis());
         plan.tasks()
                 .order()
@@ -120,6 +123,11 @@ final class TopicWatch implements AutoCloseable {
         return globalPartitions;
     }
 
+    /** See {@link GrowthCheck#isUnchanged}. */
+    boolean knowsAllPartitions() {
+        return growth.isUnchanged();
+    }
+
     /** Requests a check soon, without waiting for it. */
     void request() {
         isRequested = true;
@@ -149,6 +157,7 @@ final class TopicWatch implements AutoCloseable {
             return;
         }
         try {
+            Map<String, Integer> upstream = growth.read(plan.tasks().order());
             globalPartitions = partitions(plan.topology(), plan.topology().globals());
             ProcessorTopology topology = FoundSources.soFar(plan.topology(), config, logClient::topics);
             Map<String, Integer> partitions = partitions(topology, topology.subTopologies());
@@ -167,6 +176,7 @@ final class TopicWatch implements AutoCloseable {
                 // Records in additional partitions of a repartition topic would never be read.
                 createRepartitionTopics(plan.tasks());
             }
+            growth.setPlanned(upstream);
             failure = null;
         } catch (StartFailure e) {
             failure = e;
@@ -260,6 +270,7 @@ final class TopicWatch implements AutoCloseable {
         thread.interrupt();
         try {
             thread.join();
+            growth.close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

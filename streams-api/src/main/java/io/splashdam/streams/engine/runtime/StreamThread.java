@@ -100,6 +100,11 @@ public final class StreamThread {
         /** Called when the thread was running and has to restore the stores of newly assigned tasks. */
         default void rebalancing() {}
 
+        /** Returns false, after a short wait, if records could overtake those of partitions that the plan lacks. */
+        default boolean knowsAllPartitions() {
+            return true;
+        }
+
         /** Returns true if the work is started again for as long as the cluster does not respond. */
         default boolean waitsForCluster() {
             return false;
@@ -265,7 +270,7 @@ public final class StreamThread {
     private void loop() {
         CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
         timeChecks.clear();
-        WorkCycle cycle = new WorkCycle(tasks, schedule, clock, metrics);
+        WorkCycle cycle = new WorkCycle(tasks, schedule, clock, metrics, listener::knowsAllPartitions);
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
             countTasks();

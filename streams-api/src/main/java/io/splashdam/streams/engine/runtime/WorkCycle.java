@@ -21,10 +21,21 @@ final class WorkCycle {
     private final CommitSchedule schedule;
     private final InstantSource clock;
     private final ThreadMetrics metrics;
+    private final BooleanSupplier knowsAllPartitions;
+
+    /** True if records have been read that may be later than those of a new partition. */
+    private boolean isAwaitingPlan;
+
     private boolean isPaused;
     private boolean isAwaitingCalls;
 
-    WorkCycle(ThreadTasks tasks, CommitSchedule schedule, InstantSource clock, ThreadMetrics metrics) {
+    WorkCycle(
+            ThreadTasks tasks,
+            CommitSchedule schedule,
+            InstantSource clock,
+            ThreadMetrics metrics,
+            BooleanSupplier knowsAllPartitions) {
+        this.knowsAllPartitions = knowsAllPartitions;
         this.tasks = tasks;
         this.engine = tasks.engine();
         this.source = tasks.source();
@@ -42,6 +53,7 @@ final class WorkCycle {
         engine.finishCommitIfComplete();
         // The poll may have waited for a record that was written after the pause.
         isPaused |= isPausing.getAsBoolean();
+        isAwaitingPlan = (hasRead || isAwaitingPlan) && (!knowsAllPartitions.getAsBoolean() || tasks.isOutdated());
         process();
         commitIfDue(hasRead);
     }
@@ -73,7 +85,7 @@ final class WorkCycle {
 
     private long waitMs() {
         if (mayProcess() && engine.hasNext()) {
-            return 0;
+            return isAwaitingPlan ? 1 : 0;
         }
         long commitMs = tasks.canCommit() && !isAwaitingCalls ? schedule.waitMs(clock.millis(), work()) : MAX_WAIT_MS;
         return Math.min(MAX_WAIT_MS, Math.min(commitMs, Math.min(engine.asyncDueInMs(), engine.readDueInMs())));
@@ -85,7 +97,7 @@ final class WorkCycle {
     }
 
     private void process() {
-        int records = mayProcess() ? engine.processTurn() : 0;
+        int records = mayProcess() && !isAwaitingPlan ? engine.processTurn() : 0;
         if (records > 0) {
             metrics.processed(records);
         }

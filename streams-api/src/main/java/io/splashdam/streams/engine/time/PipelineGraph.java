@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Connects the sub-topologies of all applications of a pipeline by their topics, which have their names in the log. Immutable. */
@@ -198,18 +199,25 @@ public final class PipelineGraph {
     /**
      * Returns the writers of a topic for which its reader can wait, because they do not wait for that reader.
      *
-     * @param isLocal true if the reader advances only together with the parts that are {@link #connected} with it. It
-     *     then assumes the same of other applications. Other readers need not, because the local one gives way
+     * @param isLocal true if the reader advances only together with the parts that are {@link #connected} with it
      */
     List<Part> awaitable(String topic, Part reader, boolean isLocal) {
-        boolean isTogether = isLocal && connected(reader).size() > 1;
+        Predicate<Part> isOwn = part -> part.application.equals(reader.application);
+        // Other applications may be local too. If that alone closes a cycle, they are the ones that give way.
+        boolean isBlocked = waitsForItself(topic, reader, isOwn.and(any -> isLocal))
+                || (isLocal
+                        && waitsForItself(topic, reader, any -> true)
+                        && !waitsForItself(topic, reader, isOwn.negate()));
+        return isBlocked ? List.of() : writersBefore(topic, reader);
+    }
+
+    private boolean waitsForItself(String topic, Part reader, Predicate<Part> isLocal) {
         List<Part> cycle = cycle(reader);
         Function<Part, Stream<Part>> awaited = part -> Stream.concat(
                 cycle.contains(part)
                         ? part.inputs().stream().flatMap(input -> writersBefore(input, part).stream())
                         : writersOf(part),
-                isTogether ? neighbors(part) : Stream.empty());
-        List<Part> before = writersBefore(topic, reader);
-        return reach(before, awaited).contains(reader) ? List.of() : before;
+                isLocal.test(part) ? neighbors(part) : Stream.empty());
+        return reach(writersBefore(topic, reader), awaited).contains(reader);
     }
 }

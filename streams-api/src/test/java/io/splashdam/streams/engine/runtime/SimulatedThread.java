@@ -97,7 +97,7 @@ public final class SimulatedThread {
         long intervalMs = application.commitIntervalMs();
         CommitSchedule schedule =
                 new CommitSchedule(intervalMs, intervalMs / 4, ports.clock().millis());
-        this.cycle = new WorkCycle(new Tasks(), schedule, ports.clock(), ThreadMetrics.NONE);
+        this.cycle = new WorkCycle(new Tasks(), schedule, ports.clock(), ThreadMetrics.NONE, () -> true);
         engine.punctuate(ports.clock().millis());
     }
 
