@@ -151,6 +151,14 @@ public final class RawStore {
         clock = timeOf;
     }
 
+    /**
+     * Keeps the windows of an earlier run until time advances. Otherwise the latest window determines the time after a
+     * restart, although a {@linkplain #setClock clock} may have held it back. Must be called before the first record.
+     */
+    public void keepRestored() {
+        storeSegments.keepRestored();
+    }
+
     /** Returns true if {@link #setClock} has been called. */
     public boolean hasClock() {
         return clock != null;

@@ -27,6 +27,7 @@ final class StoreSegments {
     private long lastUsed = -1;
     private volatile boolean isRestored;
     private boolean usesWatermarks;
+    private boolean isTimeGuessed = true;
     private volatile long last = -1;
     private volatile long streamTimeMs = UNKNOWN_MS;
     private volatile long firstKept;
@@ -59,6 +60,12 @@ final class StoreSegments {
      */
     void useWatermarks() {
         usesWatermarks = true;
+    }
+
+    /** Implements {@link RawStore#keepRestored}. */
+    void keepRestored() {
+        reset();
+        isTimeGuessed = false;
     }
 
     /** Implements {@link RawStore#keepExpired}. */
@@ -356,7 +363,7 @@ final class StoreSegments {
         if (usesWatermarks) {
             streamTimeMs = time(WATERMARK);
         } else {
-            long lastMs = last < 0 ? UNKNOWN_MS : store.timeOf(last * shape.segmentMs());
+            long lastMs = last < 0 || !isTimeGuessed ? UNKNOWN_MS : store.timeOf(last * shape.segmentMs());
             // The watermark is present if an earlier run closed the last windows at the end of its input.
             streamTimeMs = Math.max(lastMs, time(WATERMARK));
         }

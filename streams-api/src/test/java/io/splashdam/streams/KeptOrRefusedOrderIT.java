@@ -10,10 +10,13 @@ import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -171,6 +174,60 @@ class KeptOrRefusedOrderIT {
         assertThat(new OrderPlan("client", true, both).gaps()).hasSize(1);
         assertThat(new OrderPlan("client", false, both).gaps()).isEmpty();
         assertThat(new OrderPlan("server", true, both).gaps()).isEmpty();
+    }
+
+    @Test
+    void timestampInTheFutureDoesNotEndTheGracePeriodOfAJoinWithATable() throws Exception {
+        rig.create("prices");
+        rig.lines.writeByKey("in", "other", "future", System.currentTimeMillis() + 600_000);
+        rig.lines.writeByKey("in", "k", "order", 100);
+        KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.<String, String>stream("in")
+                        .join(
+                                builder.table(
+                                        "prices",
+                                        Materialized.<String, String>as(
+                                                Stores.persistentVersionedKeyValueStore("prices", Duration.ofDays(1)))),
+                                String::concat,
+                                Joined.<String, String, String>as("priced").withGracePeriod(Duration.ofMillis(50)))
+                        .to("out"),
+                "timestamp.ahead.max.ms",
+                0);
+        catchUp(app);
+
+        rig.lines.writeByKey("prices", "k", "@5", 90);
+        rig.lines.writeByKey("in", "k", "next", 200);
+        catchUp(app);
+
+        assertThat(rig.lines.values("out")).containsExactly("order@5");
+    }
+
+    private static void finalMinutes(KStream<String, String> in) {
+        in.groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .reduce(String::concat)
+                .toStream((key, value) -> key.key())
+                .to("out");
+    }
+
+    @Test
+    void windowsThatAWatermarkHasKeptOpenSurviveARestartWithoutIt() throws Exception {
+        rig.lines.writeByKey("in", "k", "a", 1);
+        rig.lines.writeByKey("in", "k", "b", 600_000);
+        Consumed<String, String> plain = Consumed.as("source");
+        Watermarks behind = Watermarks.outOfOrderness(Duration.ofHours(1));
+        try (KafkaStreams app =
+                rig.start(Mode.EMBEDDED, builder -> finalMinutes(builder.stream("in", plain.withWatermarks(behind))))) {
+            catchUp(app);
+        }
+
+        rig.lines.writeByKey("in", "k", "c", 900_000);
+        catchUp(rig.start(
+                Mode.EMBEDDED, builder -> finalMinutes(builder.stream("in", plain)), "statestore.cache.max.bytes", 0));
+
+        assertThat(rig.lines.values("out")).containsExactly("a", "b");
     }
 
     @Test

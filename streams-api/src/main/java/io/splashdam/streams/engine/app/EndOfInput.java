@@ -126,6 +126,7 @@ public final class EndOfInput {
             throw new TimeoutException();
         }
         return onThreads(engine -> {
+            // No node has an empty name, so this only commits the marks.
             boolean isMarked = engine.endInput(layout.tasks(), "", EndMarks.ALL);
             engine.onInputEnded();
             return isMarked;

@@ -42,9 +42,14 @@ public final class EventClock {
         this.isFuture = isFuture;
     }
 
+    /** Returns true if a timestamp advances no time, whatever is held. */
+    public boolean ignores(long timestampMs) {
+        return isFuture.test(timestampMs);
+    }
+
     /** Returns the time to which a timestamp may advance the node, or -1. */
     public long timeOf(long timestampMs) {
-        return isFuture.test(timestampMs) ? WatermarkInput.NONE : Math.min(timestampMs, heldBeforeMs);
+        return ignores(timestampMs) ? WatermarkInput.NONE : Math.min(timestampMs, heldBeforeMs);
     }
 
     /** Returns the stream time of an operator after it has received a record. With watermarks it does not change. */

@@ -48,7 +48,6 @@ public final class ExtractedHold {
      * @param extractedMs the greatest time of the processed records
      */
     public long translate(long heldMs, long extractedMs) {
-
         if (heldMs > nextWrittenMs) {
             safeMs = nextSafeMs;
             nextSafeMs = extractedMs;

@@ -20,7 +20,7 @@ public final class Frontier {
 
     private record Pending(long endOffset, Promise promise) {}
 
-    /** Adds a promise about the records from an offset on. */
+    /** Adds a promise about the records from an offset on. {@link UpstreamProgress} also passes watermarks as offsets. */
     public void add(long endOffset, Promise next) {
         while (pending.size() == MAX_PENDING || (!pending.isEmpty() && pending.getLast().endOffset >= endOffset)) {
             pending.removeLast();

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.BufferedChange;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.HeldTimes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ public final class GraceBuffer implements Operator {
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final long graceMs;
+    private final EventClock clock;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private boolean isRestored;
@@ -63,7 +65,8 @@ public final class GraceBuffer implements Operator {
         this.keySerde = context.keyCodec(held.store(), held.keySerde());
         this.valueSerde = context.valueCodec(held.store(), held.valueSerde());
         this.graceMs = held.graceMs();
-        context.clock().declareHeld(this::oldestHeldMs);
+        this.clock = context.clock();
+        clock.declareHeld(this::oldestHeldMs);
     }
 
     /**
@@ -112,6 +115,7 @@ public final class GraceBuffer implements Operator {
     @Override
     public boolean endInput() {
         restore();
+        streamTimeMs = Math.max(streamTimeMs, latestMs);
         if (streamTimeMs == TaskProgress.NONE) {
             return false;
         }
@@ -121,9 +125,9 @@ public final class GraceBuffer implements Operator {
 
     private void hold(Row in) {
         long timeMs = in.timestampMs();
-        streamTimeMs = Math.max(streamTimeMs, timeMs);
+        advance(timeMs);
         firstHeldMs = Math.min(firstHeldMs, timeMs);
-        latestMs = Math.max(latestMs, timeMs);
+
         number = (number + 1) & Integer.MAX_VALUE;
         key.clear();
         key.writeByte(0);
@@ -135,6 +139,11 @@ public final class GraceBuffer implements Operator {
         value.clear();
         new BufferedChange(0, timeMs, source, in.headers(), null, null, content).write(value);
         store.put(store.slot(key.array(), 0, key.size()), value.array(), 0, value.size());
+    }
+
+    private void advance(long ofDelayedMs) {
+        latestMs = Math.max(latestMs, ofDelayedMs);
+        streamTimeMs = clock.ignores(ofDelayedMs) ? streamTimeMs : Math.max(streamTimeMs, ofDelayedMs);
     }
 
     /** Joins the records whose delay has ended. Returns false if there are none. */
@@ -187,8 +196,7 @@ public final class GraceBuffer implements Operator {
         isRestored = true;
         try (StateCursor cursor = store.all()) {
             while (cursor.next()) {
-                streamTimeMs = BufferedChange.read(cursor.value(), store.name()).timestampMs();
-                latestMs = streamTimeMs;
+                advance(BufferedChange.read(cursor.value(), store.name()).timestampMs());
                 byte[] held = cursor.key();
                 number = Math.max(number, ByteBuffer.wrap(held).getInt(held.length - NUMBER_BYTES));
             }

@@ -94,6 +94,8 @@ final class WindowedTable {
         this.mayKeepExpired = changes.requirements().hasCache(context) && spec.isCached() && !isExact;
         if (!isOnClose) {
             keepExpired();
+        } else if (store.hasClock()) {
+            store.keepRestored();
         }
         StoreShape shape = store.spec().shape();
         this.keyFrontBytes = shape.prefixBytes();
