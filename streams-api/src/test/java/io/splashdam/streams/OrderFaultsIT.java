@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.streams.Rig.Mode;
-import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.GroupClock;
 import io.splashdam.streams.engine.time.Merge;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -108,8 +109,7 @@ final class ConnectedTasks {
         }
         lane.queue().task().begin(lane.position());
         if (clock != null) {
-            lane.queue().advanceWatermark(lane.nextTimestampMs());
-            clock.beforeRecord(timeMs);
+            clock.beforeRecord(lane.queue().clock(), lane.nextTimestampMs(), timeMs);
         }
         lane.processNext();
     }

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Collection;
 import java.util.HashMap;

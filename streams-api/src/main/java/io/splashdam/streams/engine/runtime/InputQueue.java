@@ -4,16 +4,15 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
-import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
-import io.splashdam.streams.engine.time.ExtractedHold;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.InputOrder;
 import io.splashdam.streams.engine.time.MergeState;
-import io.splashdam.streams.engine.time.PartitionWatermark;
+import io.splashdam.streams.engine.time.PartitionClock;
 import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.PositionRule;
 import io.splashdam.streams.engine.time.Promise;
-import io.splashdam.streams.engine.time.WriterClocks;
-import io.splashdam.streams.engine.time.WriterTime;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.Collection;
 import java.util.List;
@@ -35,10 +34,6 @@ final class InputQueue {
      */
     private static final String NEXT_ROW = CommitMetadata.OF_INPUT + "row";
 
-    // The entries of the ExtractedHold.
-    private static final String WRITTEN = CommitMetadata.OF_INPUT + "written";
-    private static final String SAFE = CommitMetadata.OF_INPUT + "safe";
-
     private static final long NOT_EMPTY = Long.MIN_VALUE;
 
     /** The objects and arrays of a batch without records. Live input can have a batch for each record. */
@@ -51,14 +46,7 @@ final class InputQueue {
     private final InputOrder order;
     private final Reading reading;
     private final Lanes lanes;
-    private final WriterClocks writerClocks;
-    private final ExtractedHold extractedHold = new ExtractedHold();
-
-    /** Null unless the partition is one of a source with watermarks. */
-    private final @Nullable PartitionWatermark watermark;
-
-    /** The times that the offset is committed with; see {@link GroupClock}. */
-    private Map<Long, WriterTime> times = Map.of();
+    private final PartitionClock clock;
 
     /** False if all records go to one lane. */
     private boolean isSplit;
@@ -87,7 +75,6 @@ final class InputQueue {
     private long endMark;
     private boolean isOfEarlierEnd;
 
-    private long partitionTimeMs = TaskProgress.NONE;
     private InputProgress progress = new InputProgress();
 
     /** @param watermarks null if the source has none */
@@ -95,15 +82,14 @@ final class InputQueue {
         this.task = task;
         this.order = order;
         this.reading = reading;
-        this.watermark = watermarks == null ? null : new PartitionWatermark(watermarks, reading.nowMs());
+        this.clock = new PartitionClock(order, task.id().subtopology(), watermarks, reading, this::isEmpty);
         this.lanes = new Lanes(this::newLane, order.kind() == InputOrder.Kind.PACKED);
-        this.writerClocks = new WriterClocks(order.watermarkBoundMs());
         this.isSplit = !order.writers().isEmpty();
-        order.writers().forEach(writer -> lanes.of(writer).awaitPromises(writerClocks));
+        order.writers().forEach(writer -> lanes.of(writer).awaitPromises(clock));
         if (!isSplit) {
             Lane only = lanes.of(PositionHeader.NO_WRITER);
             if (order.isOrdered() && !reading.knowsCurrentEnds()) {
-                only.awaitPromises(writerClocks);
+                only.awaitPromises(clock);
             }
         }
     }
@@ -161,47 +147,15 @@ final class InputQueue {
         return isSplit;
     }
 
-    WriterClocks writerClocks() {
-        return writerClocks;
-    }
-
-    /** Returns a time that is not after any record that the writers hold. */
-    long heldMs() {
-        return order.extractsTimestamps()
-                ? extractedHold.translate(writerClocks.heldMs(), partitionTimeMs)
-                : writerClocks.heldMs();
-    }
-
-    /** Returns the logical time up to which the empty queue gets no more records from the tasks that write it. */
-    long promisedTimeMs() {
-        return isSplit && reading.mayWait() ? writerClocks.promisedTimeMs() : Long.MAX_VALUE;
-    }
-
-    @Nullable
-    PartitionWatermark watermark() {
-        return watermark;
-    }
-
-    Map<Long, WriterTime> times() {
-        return times;
-    }
-
-    void setTimes(Map<Long, WriterTime> ofOutputs) {
-        times = ofOutputs;
+    PartitionClock clock() {
+        return clock;
     }
 
     /** Continues from the metadata of the committed offset. Called before {@link #startAt}. */
     void resume(CommitMetadata metadata) {
         committed = metadata;
-        partitionTimeMs = metadata.partitionTimeMs();
         task.resume(task.source(order.topic()), metadata);
-        times = MergeState.decode(metadata.order()).times();
-        if (watermark != null) {
-            watermark.onRead(partitionTimeMs, reading.nowMs());
-        }
-        extractedHold.resume(
-                metadata.emittedMs().getOrDefault(WRITTEN, TaskProgress.NONE),
-                metadata.emittedMs().getOrDefault(SAFE, TaskProgress.NONE));
+        clock.resume(metadata);
         endMark = EndMarks.of(metadata);
         isOfEarlierEnd = true;
     }
@@ -222,24 +176,21 @@ final class InputQueue {
         writers.keySet().forEach(lanes::of);
         // Even if the order is no longer needed, some records behind the offset have been processed.
         isSplit |= lanes.all().size() > 1 || writers.values().stream().anyMatch(each -> each.nextRow() > firstRow);
-        var others = new MergeState.Progress(firstRow, isSplit ? TaskProgress.NONE : partitionTimeMs);
+        var others = new MergeState.Progress(firstRow, isSplit ? TaskProgress.NONE : clock.partitionTimeMs());
         lanes.all().forEach(lane -> lane.startAt(writers.getOrDefault(lane.writer(), others)));
         reading.lags().advance(partition(), offset, InputLags.UNKNOWN_TIME);
     }
 
     CommitMetadata commitMetadata(long offset) {
-        CommitMetadata metadata = task.commitMetadata(partitionTimeMs);
+        CommitMetadata metadata = clock.addEntries(task.commitMetadata(clock.partitionTimeMs()));
         metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
-        if (isSplit && order.extractsTimestamps()) {
-            metadata = metadata.with(WRITTEN, extractedHold.writtenMs()).with(SAFE, extractedHold.safeMs());
-        }
         long baseRow = Origin.offsetOfRow(offset, 0);
         boolean isInBlock = Origin.blockOfRow(reportedRow) == offset && reportedRow > baseRow;
         baseRow = isInBlock ? reportedRow : baseRow;
         SortedMap<Long, MergeState.Progress> writers = new TreeMap<>();
         for (Lane lane : lanes.all()) {
             MergeState.Progress own = lane.progress();
-            long impliedMs = isSplit ? TaskProgress.NONE : partitionTimeMs;
+            long impliedMs = isSplit ? TaskProgress.NONE : clock.partitionTimeMs();
             // The time of a writer that no longer exists would stay in the metadata for ever.
             boolean isKnown = lane.needsPromises() || lane.writer() == PositionHeader.NO_WRITER;
             long timeMs = isKnown && order.hasLogicalTime(lane.writer()) ? own.logicalTimeMs() : impliedMs;
@@ -249,7 +200,7 @@ final class InputQueue {
             }
         }
         metadata = isInBlock || !writers.isEmpty() ? metadata.with(NEXT_ROW, baseRow) : metadata;
-        return metadata.withOrder(new MergeState(task.frontier(), times, writers).encode());
+        return metadata.withOrder(new MergeState(task.frontier(), clock.outputTimes(), writers).encode());
     }
 
     /** Returns the offset to commit. */
@@ -338,11 +289,9 @@ final class InputQueue {
         }
     }
 
-    /** Lets the watermark become idle. The end is checked first, because the remaining records would be late. */
+    /** See {@link PartitionClock#checkIdle}. */
     void checkIdle() {
-        if (watermark != null) {
-            watermark.onWallClock(reading.nowMs(), () -> isEmpty() && reading.isAtEnd(partition()));
-        }
+        clock.checkIdle(() -> reading.isAtEnd(partition()));
     }
 
     /** Returns true if a source partition has been empty for less than {@code max.task.idle.ms}. */
@@ -393,28 +342,9 @@ final class InputQueue {
         return true;
     }
 
-    /** Called by a lane for its next record, which may have to wait. That of the only lane advances the watermark already. */
-    void onRead(long timestampMs, long logTimestampMs) {
-        extractedHold.onRead(logTimestampMs);
-        if (!isSplit) {
-            advanceWatermark(timestampMs);
-        }
-    }
-
-    /** Lets a record that is about to be processed advance the watermark of the partition. */
-    void advanceWatermark(long timestampMs) {
-        if (watermark != null) {
-            watermark.onRead(reading.isFuture(timestampMs) ? TaskProgress.NONE : timestampMs, reading.nowMs());
-        }
-    }
-
     /** Called by a lane for each record that it passes to the task. */
     void onProcessed(long offset, long timestampMs) {
-        if (timestampMs > partitionTimeMs && order.isOrdered() && reading.isFuture(timestampMs)) {
-            reading.reportFuture(partition(), offset, timestampMs);
-        } else if (timestampMs > partitionTimeMs) {
-            partitionTimeMs = timestampMs;
-        }
+        clock.onProcessed(offset, timestampMs);
         progress.add(offset, timestampMs);
     }
 

@@ -5,11 +5,12 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.Merge;
 import io.splashdam.streams.engine.time.MergeState;
+import io.splashdam.streams.engine.time.PartitionClock;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.PositionRule;
 import io.splashdam.streams.engine.time.Stamp;
 import io.splashdam.streams.engine.time.WriterClock;
-import io.splashdam.streams.engine.time.WriterClocks;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -31,6 +32,8 @@ final class Lane implements Merge.Input {
     /** True if records are read only when they are processed, because their positions do not depend on that. */
     private final boolean sharesInput;
 
+    private final boolean needsStamps;
+
     private final Deque<Part> parts = new ArrayDeque<>();
     private final @Nullable PackedInput packed;
     private @Nullable Worker worker;
@@ -46,6 +49,9 @@ final class Lane implements Merge.Input {
 
     /** True if the record at {@link #index} of the first part has been read. */
     private boolean isRead;
+
+    /** The first part, while it has further records. Most records then need not look at the queue. */
+    private @Nullable Part current;
 
     private int index;
     private long nextTimestampMs;
@@ -113,6 +119,7 @@ final class Lane implements Merge.Input {
         this.input = input;
         this.rule = rule;
         this.sharesInput = rule instanceof PositionRule.OfWriter;
+        this.needsStamps = rule.needsStamps();
         this.packed = packed;
     }
 
@@ -125,8 +132,8 @@ final class Lane implements Merge.Input {
     }
 
     /** Makes other lanes wait for the promises of the writer. */
-    void awaitPromises(WriterClocks clocks) {
-        clock = clocks.add(stamp);
+    void awaitPromises(PartitionClock partition) {
+        clock = partition.addWriter(stamp);
     }
 
     /** Requires {@link #needsPromises}. */
@@ -223,26 +230,40 @@ final class Lane implements Merge.Input {
     }
 
     private boolean readNext() {
+        Part part = current != null ? current : beginPart();
+        if (part == null) {
+            updateClockIfEmpty();
+            return false;
+        }
+        long logTimestampMs = part.batch().records().timestampMs(index);
+        nextTimestampMs = sharesInput ? logTimestampMs : part.read(index);
+        if (needsStamps && !part.readStamp(index, stamp)) {
+            throw new IllegalStateException("Expected a position at offset "
+                    + part.batch().offset(index) + " of " + queue.partition() + ", but found none");
+        }
+        rule.locate(nextRow, nextTimestampMs, logicalTimeMs, stamp);
+        if (clock != null) {
+            clock.onRecord(round);
+        }
+        queue.clock().onRead(nextTimestampMs, logTimestampMs);
+        isRead = true;
+        return true;
+    }
+
+    /** Returns the first part that has a record, or null. */
+    private @Nullable Part beginPart() {
         for (Part part = firstPart(); part != null; part = firstPart()) {
-            index = Math.max(index, part.from());
+            index = part.from();
             nextRow = part.row(index);
             if (index < part.to()) {
-                long logTimestampMs = part.batch().records().timestampMs(index);
-                nextTimestampMs = sharesInput ? logTimestampMs : part.read(index);
                 round = part.batch().round();
-                rule.locate(part, index, nextTimestampMs, logicalTimeMs, stamp);
-                if (clock != null) {
-                    clock.onRecord(round);
-                }
-                queue.onRead(nextTimestampMs, logTimestampMs);
-                isRead = true;
-                return true;
+                current = part;
+                return part;
             }
             // A batch without records only advances the offset, for example past a transaction marker.
             remove(part);
         }
-        updateClockIfEmpty();
-        return false;
+        return null;
     }
 
     private void updateClockIfEmpty() {
@@ -267,6 +288,7 @@ final class Lane implements Merge.Input {
 
     private void remove(Part part) {
         parts.remove();
+        current = null;
         index = 0;
         if (part.to() == part.batch().records().count()) {
             sizeBytes -= InputQueue.sizeBytes(part.batch());
@@ -305,7 +327,7 @@ final class Lane implements Merge.Input {
 
     /** Processes the next record. Requires {@link #hasNext}. */
     void processNext() {
-        Part part = parts.element();
+        Part part = Objects.requireNonNull(current);
         if (sharesInput) {
             part.read(index);
         }

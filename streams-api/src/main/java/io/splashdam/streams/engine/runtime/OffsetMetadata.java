@@ -1,7 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.DownstreamTimes;
 import io.splashdam.streams.engine.time.OperatorTimes;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.time.PartitionClock;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Owned by the stream thread.
  */
-final class Reading {
+final class Reading implements PartitionClock.WallClock {
     private static final Logger log = LoggerFactory.getLogger(Reading.class);
     private static final int MAX_SPARE_BATCHES = 8;
     private static final long REPORT_INTERVAL_MS = 10_000;
@@ -54,16 +55,19 @@ final class Reading {
         nowMs = wallClockMs;
     }
 
-    long nowMs() {
+    @Override
+    public long nowMs() {
         return nowMs;
     }
 
-    boolean isFuture(long timestampMs) {
+    @Override
+    public boolean isFuture(long timestampMs) {
         return timestampMs - nowMs > maxAheadMs && source != null;
     }
 
     /** Logs a record whose timestamp {@link #isFuture}, and the number of those since the last one that was logged. */
-    void reportFuture(TopicPartition partition, long offset, long timestampMs) {
+    @Override
+    public void reportFuture(TopicPartition partition, long offset, long timestampMs) {
         futureRecords++;
         if (Math.abs(nowMs - reportedMs) >= REPORT_INTERVAL_MS) {
             reportedMs = nowMs;

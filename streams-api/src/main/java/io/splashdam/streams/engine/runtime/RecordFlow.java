@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.GroupClock;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -254,7 +256,8 @@ final class RecordFlow {
     /** Adds the offsets to {@link #nextOffsets} whose times have changed. */
     void commitTimes() {
         clocks().flatMap(clock -> clock.onCommit(reading.nowMs()).stream())
-                .forEach(queue -> nextOffsets.put(queue.partition(), queue.position()));
+                .forEach(partition -> nextOffsets.put(
+                        partition, Objects.requireNonNull(queues.get(partition)).position()));
     }
 
     private Stream<GroupClock> clocks() {

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.engine.time.CommitMetadata;
 
 /**
  * Reads the topic {@code APPLICATION_ID-splashdam-reset}, in which {@code splashdam reset} records its progress

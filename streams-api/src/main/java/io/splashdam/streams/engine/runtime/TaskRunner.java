@@ -2,9 +2,10 @@ package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.OperatorFailure;
-import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.IdlePartitions;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Position;
@@ -61,7 +62,8 @@ final class TaskRunner {
         this.deferred = new DeferredWork(turn);
         this.idlePartitions = new Upstream(topology)
                 .sourcesThatMeetBehindHolders(wiring.order()::hasPositions).stream()
-                        .map(sources -> new IdlePartitions(sources, config.applicationId(), logClient))
+                        .map(sources -> new IdlePartitions(
+                                sources, new SourceProgress(config.applicationId(), logClient)::await))
                         .toList();
     }
 
@@ -113,7 +115,8 @@ final class TaskRunner {
     boolean punctuate(long nowMs) {
         this.nowMs = nowMs;
         flow.setTime(nowMs);
-        idlePartitions.forEach(each -> each.advance(wiring.queues(), nowMs));
+        idlePartitions.forEach(
+                each -> each.advance(wiring.queues().values().stream().map(InputQueue::clock), nowMs));
         renewOffsetsIfDue();
         turn.begin();
         boolean hasPunctuated = false;

@@ -9,9 +9,11 @@ import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskBuilder;
 import io.splashdam.streams.engine.task.TaskOrder;
+import io.splashdam.streams.engine.time.DownstreamTimes;
+import io.splashdam.streams.engine.time.GroupClock;
+import io.splashdam.streams.engine.time.InputOrder;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Sequencer;
-import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -26,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,7 +159,12 @@ final class TaskWiring {
         List<LocalPartition> local = localPartitions.of(topic);
         if (local != null && partition < local.size()) {
             local.get(partition).setReader(task.source(topic));
-            downstreamTimes.add(task, part, topic, Exchange.physical(config.applicationId(), topic));
+            downstreamTimes.add(
+                    task,
+                    part,
+                    topic,
+                    Exchange.physical(config.applicationId(), topic),
+                    times -> task.resume(task.source(topic), times));
         } else if (local == null && partition < partitionCount(logTopic(topic))) {
             TopicPartition read = new TopicPartition(logTopic(topic), partition);
 
@@ -173,27 +179,20 @@ final class TaskWiring {
                     order().watermarkBoundMs(part.id()));
             InputQueue queue = new InputQueue(task, order, reading, source.watermarks());
             queues.put(read, queue);
-            addToClock(queue, source);
-        }
-    }
-
-    /** Watermarks come from the source, or pass a repartition topic. Holds pass all topics. */
-    private void addToClock(InputQueue queue, SourceNode source) {
-        TaskClock clock = queue.task().clock();
-        Stream.ofNullable(queue.watermark()).forEach(clock::addInput);
-
-        if (queue.isSplit()) {
-            clock.addHold(source.name(), queue::heldMs);
-        }
-        if (order().passesWatermarks(queue.topic())) {
-            clock.addInput(queue.writerClocks());
+            queue.clock().connect(task.clock(), source.name(), order());
         }
     }
 
     /** Gives tasks a clock if their time depends on watermarks or on held records. */
     void setClock(ConnectedTasks group, Map<Task, SubTopology> parts) {
         if (parts.values().stream().anyMatch(part -> order().isTimed(part.id()))) {
-            GroupClock clock = new GroupClock(parts, group.queues(), order(), this::logTopic, localPartitions::drain);
+            GroupClock clock = new GroupClock(
+                    parts,
+                    group.queues().stream().map(InputQueue::clock).toList(),
+                    order(),
+                    this::logTopic,
+                    reading.mayWait(),
+                    localPartitions::drain);
             parts.values().stream()
                     .flatMap(part -> part.sinks().stream())
                     .map(SinkNode::topic)

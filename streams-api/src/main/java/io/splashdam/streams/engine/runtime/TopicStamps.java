@@ -1,7 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.DownstreamTimes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;

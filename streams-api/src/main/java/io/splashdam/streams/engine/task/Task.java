@@ -14,11 +14,12 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StatelessOperator;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.HeadersCodec;
+import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.OperatorTimes;
 import io.splashdam.streams.engine.time.Position;
-import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.time.TaskClock;
+import io.splashdam.streams.engine.time.TimedTask;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by the thread that runs it. Created by {@link TaskBuilder}.
  */
-public final class Task implements AutoCloseable {
+public final class Task implements TimedTask, AutoCloseable {
     /** Well below the default of {@code message.timestamp.after.max.ms}, which is one hour. */
     private static final long MAX_CHANGE_AHEAD_MS = 600_000;
 
@@ -103,7 +104,7 @@ public final class Task implements AutoCloseable {
         this.punctuations = punctuations;
     }
 
-    /** Returns the id of the task. */
+    @Override
     public TaskId id() {
         return id;
     }
@@ -126,7 +127,7 @@ public final class Task implements AutoCloseable {
         resumeStreamTime(committed.partitionTimeMs());
     }
 
-    /** Continues from the stream time of an earlier run. Called before the first record. */
+    @Override
     public void resumeStreamTime(long timeMs) {
         taskProgress.advanceStreamTime(timeMs);
         // Kafka Streams punctuates again with the first record, so that its results depend on restarts.
@@ -135,7 +136,7 @@ public final class Task implements AutoCloseable {
         }
     }
 
-    /** See {@link TaskProgress#streamTimeMs}. */
+    @Override
     public long streamTimeMs() {
         return taskProgress.streamTimeMs();
     }
@@ -153,7 +154,7 @@ public final class Task implements AutoCloseable {
         return meter;
     }
 
-    /** See {@link TaskProgress#operatorTimes}. */
+    @Override
     public OperatorTimes operatorTimes() {
         return taskProgress.operatorTimes();
     }
@@ -212,15 +213,12 @@ public final class Task implements AutoCloseable {
         return taskProgress.usesWatermarks();
     }
 
+    @Override
     public TaskClock clock() {
         return clock;
     }
 
-    /**
-     * Implements {@link TaskClock#advance}.
-     *
-     * @throws OperatorFailure if the user's code throws an exception
-     */
+    @Override
     public boolean advanceClocks(long logicalTimeMs) {
         return clock.advance(logicalTimeMs, receiver);
     }
@@ -231,7 +229,7 @@ public final class Task implements AutoCloseable {
         return punctuations.runByStreamTime(node, watermarkMs) || hasForwarded;
     }
 
-    /** See {@link Sequencer#afterRelease}. */
+    @Override
     public void afterCalls(Runnable action) {
         order.sequencer().afterRelease(action);
     }
@@ -321,7 +319,7 @@ public final class Task implements AutoCloseable {
         return order.sequencer().release() || hasForwarded;
     }
 
-    /** Returns true if no operator holds records. */
+    @Override
     public boolean isIdle() {
         return order.sequencer().isEmpty()
                 && (deferring.isEmpty() || deferring.values().stream().allMatch(DeferringOperator::isIdle));

@@ -14,17 +14,17 @@ import java.util.List;
  *
  * <p>Pure. Owned by the stream thread.
  */
-public final class CombinedWatermark implements WatermarkInput {
+final class CombinedWatermark implements WatermarkInput {
     private final List<WatermarkInput> inputs = new ArrayList<>();
     private long watermarkMs = NONE;
     private boolean isIdle;
 
-    public void add(WatermarkInput input) {
+    void add(WatermarkInput input) {
         inputs.add(input);
     }
 
     /** Reads the inputs again. */
-    public CombinedWatermark update() {
+    CombinedWatermark update() {
         long leastMs = Long.MAX_VALUE;
         long greatestMs = NONE;
         isIdle = true;

@@ -11,7 +11,7 @@ package io.splashdam.streams.engine.time;
  *
  * <p>Pure. Owned by the stream thread.
  */
-public final class ExtractedHold {
+final class ExtractedHold {
     /** The greatest timestamp in the log of the records that have been read. */
     private long writtenMs = WatermarkInput.NONE;
 
@@ -23,21 +23,21 @@ public final class ExtractedHold {
     private long nextWrittenMs = WatermarkInput.NONE;
 
     /** Continues from the {@link #writtenMs()} and {@link #safeMs()} of an earlier run. */
-    public void resume(long committedWrittenMs, long committedSafeMs) {
+    void resume(long committedWrittenMs, long committedSafeMs) {
         writtenMs = committedWrittenMs;
         safeMs = committedSafeMs;
         nextSafeMs = committedSafeMs;
     }
 
-    public long writtenMs() {
+    long writtenMs() {
         return writtenMs;
     }
 
-    public long safeMs() {
+    long safeMs() {
         return safeMs;
     }
 
-    public void onRead(long logTimestampMs) {
+    void onRead(long logTimestampMs) {
         writtenMs = Math.max(writtenMs, logTimestampMs);
     }
 
@@ -47,7 +47,7 @@ public final class ExtractedHold {
      * @param heldMs the oldest timestamp that the writers hold
      * @param extractedMs the greatest time of the processed records
      */
-    public long translate(long heldMs, long extractedMs) {
+    long translate(long heldMs, long extractedMs) {
         if (heldMs > nextWrittenMs) {
             safeMs = nextSafeMs;
             nextSafeMs = extractedMs;

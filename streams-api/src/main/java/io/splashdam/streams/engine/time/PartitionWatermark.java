@@ -4,7 +4,7 @@ import io.splashdam.streams.kstream.Watermarks;
 import java.util.function.BooleanSupplier;
 
 /** The watermark of a source partition: its latest timestamp less the bound. Pure. Owned by the stream thread. */
-public final class PartitionWatermark implements WatermarkInput {
+final class PartitionWatermark implements WatermarkInput {
     private final Watermarks config;
     private long latestMs = NONE;
 
@@ -19,13 +19,13 @@ public final class PartitionWatermark implements WatermarkInput {
 
     private boolean isIdle;
 
-    public PartitionWatermark(Watermarks config, long nowMs) {
+    PartitionWatermark(Watermarks config, long nowMs) {
         this.config = config;
         this.lastReadMs = nowMs;
     }
 
     /** Called when a record has been read, and with the latest timestamp of an earlier run. */
-    public void onRead(long timestampMs, long nowMs) {
+    void onRead(long timestampMs, long nowMs) {
         latestMs = Math.max(latestMs, timestampMs);
         lastReadMs = nowMs;
         passedMs = 0;
@@ -37,21 +37,21 @@ public final class PartitionWatermark implements WatermarkInput {
      *
      * @param isAtEnd is asked before the partition becomes idle. One with unread records is slow, not idle
      */
-    public void onWallClock(long nowMs, BooleanSupplier isAtEnd) {
+    void onWallClock(long nowMs, BooleanSupplier isAtEnd) {
         isIdle = isIdle || (nowMs - lastReadMs >= config.idleAfterMs() && isAtEnd.getAsBoolean());
         passedMs = isIdle && config.isByWallClock() ? Math.max(0, nowMs - lastReadMs) : 0;
     }
 
     /** Advances to a watermark that includes this partition. That has no effect unless the partition is idle. */
-    public void follow(long watermarkMs) {
+    void follow(long watermarkMs) {
         followedMs = Math.max(followedMs, watermarkMs);
     }
 
-    public long latestMs() {
+    long latestMs() {
         return latestMs;
     }
 
-    public long lastReadMs() {
+    long lastReadMs() {
         return lastReadMs;
     }
 

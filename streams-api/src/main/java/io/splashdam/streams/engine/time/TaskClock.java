@@ -141,17 +141,17 @@ public final class TaskClock {
         return usesWatermarks;
     }
 
-    public void addInput(WatermarkInput input) {
+    void addInput(WatermarkInput input) {
         inputs.add(input);
     }
 
     /** Makes the nodes behind a source wait for records that another task holds. */
-    public void addHold(String source, LongSupplier oldestMs) {
+    void addHold(String source, LongSupplier oldestMs) {
         of(source).holdsBefore.add(oldestMs);
     }
 
     /** Returns true if all inputs of the watermark are idle. */
-    public boolean isIdle() {
+    boolean isIdle() {
         return inputs.isIdle();
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * <p>Pure. Owned by the stream thread.
  */
-public final class WriterClocks implements WatermarkInput {
+final class WriterClocks implements WatermarkInput {
     private final List<WriterClock> writers = new ArrayList<>();
     private final CombinedWatermark watermark = new CombinedWatermark();
     private final long boundMs;
@@ -17,12 +17,12 @@ public final class WriterClocks implements WatermarkInput {
     private boolean hasChanged;
 
     /** @param boundMs see {@link OrderPlan#watermarkBoundMs} */
-    public WriterClocks(long boundMs) {
+    WriterClocks(long boundMs) {
         this.boundMs = boundMs;
     }
 
     /** Adds a writer whose records are read into a stamp. */
-    public WriterClock add(Stamp record) {
+    WriterClock add(Stamp record) {
         WriterClock writer = new WriterClock(record, boundMs, () -> hasChanged = true);
         writers.add(writer);
         watermark.add(writer);
@@ -53,17 +53,17 @@ public final class WriterClocks implements WatermarkInput {
     }
 
     /** Returns true if a record or a promise of each writer has arrived since the start. */
-    public boolean areKnown() {
+    boolean areKnown() {
         return writers.stream().allMatch(WriterClock::isKnown);
     }
 
     /** Returns a time that is not after any record that a writer holds. */
-    public long heldMs() {
+    long heldMs() {
         return updated().heldMs;
     }
 
     /** Returns the logical time up to which no writer has further records. All their records must have been processed. */
-    public long promisedTimeMs() {
+    long promisedTimeMs() {
         return writers.stream().mapToLong(WriterClock::promisedTimeMs).reduce(Long.MAX_VALUE, Math::min);
     }
 }

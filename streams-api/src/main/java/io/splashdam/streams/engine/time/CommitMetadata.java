@@ -1,8 +1,6 @@
-package io.splashdam.streams.engine.task;
+package io.splashdam.streams.engine.time;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.streams.engine.operator.TaskProgress;
-import io.splashdam.streams.engine.time.MergeState;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,14 +17,14 @@ import java.util.TreeMap;
  *   Base64 of   version 2:1  partition time:8  [ count:4 ( length:4 store time:8 )*  order ]
  * </pre>
  *
- * @param partitionTimeMs the largest timestamp of the partition's processed records, or {@link TaskProgress#NONE}
+ * @param partitionTimeMs the largest timestamp of the partition's processed records, or -1
  * @param emittedMs for each store of an aggregation that emits final results, the time up to which it has done so.
  *     Our own entries begin with {@code #}, {@code @} or {@code ~}, and Kafka Streams ignores them
  * @param order an encoded {@link MergeState}, which Kafka Streams does not read. It must not be modified
  */
 public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, ByteBuffer order) {
     /** Metadata without times. */
-    public static final CommitMetadata NONE = new CommitMetadata(TaskProgress.NONE, Map.of());
+    public static final CommitMetadata NONE = new CommitMetadata(WatermarkInput.NONE, Map.of());
 
     /** Marks the entries that describe the position in one input, and are not times of its task. */
     public static final String OF_INPUT = "#";

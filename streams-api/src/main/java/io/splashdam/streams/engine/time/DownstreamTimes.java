@@ -1,11 +1,7 @@
-package io.splashdam.streams.engine.runtime;
+package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.engine.operator.TaskProgress;
-import io.splashdam.streams.engine.task.CommitMetadata;
-import io.splashdam.streams.engine.task.Task;
-import io.splashdam.streams.engine.time.OperatorTimes;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.HashMap;
 import java.util.List;
@@ -27,26 +23,29 @@ import java.util.function.Function;
  *
  * <p>Owned by the stream thread.
  */
-final class DownstreamTimes {
+public final class DownstreamTimes {
     /** Marks the entries that are not the times of stores, whose names cannot contain it. */
-    static final String PREFIX = "@";
+    public static final String PREFIX = "@";
 
-    private final Map<String, Task> tasks = new TreeMap<>();
+    private final Map<String, TimedTask> tasks = new TreeMap<>();
     private final Map<TopicPartition, Carrier> carriers = new HashMap<>();
     private final Map<TopicPartition, Consumer<CommitMetadata>> readers = new HashMap<>();
 
     /** An input whose metadata holds the times of some tasks. */
     private static final class Carrier {
-        final Map<String, Task> tasks = new HashMap<>();
+        final Map<String, TimedTask> tasks = new HashMap<>();
         Map<String, Long> timesMs = Map.of();
         long nextOffset;
     }
 
-    /** Adds a task that reads a repartition topic, which would have the name {@code logTopic} in the log. */
-    void add(Task task, SubTopology part, String topic, String logTopic) {
+    /**
+     * Adds a task that reads a repartition topic, which would have the name {@code logTopic} in the log.
+     *
+     * @param resume receives the metadata that the task has committed for that topic
+     */
+    public void add(TimedTask task, SubTopology part, String topic, String logTopic, Consumer<CommitMetadata> resume) {
         tasks.put(entryOfTask(part, topic, task.id().partition()), task);
-        readers.put(
-                new TopicPartition(logTopic, task.id().partition()), times -> task.resume(task.source(topic), times));
+        readers.put(new TopicPartition(logTopic, task.id().partition()), resume);
     }
 
     private static String entryOfTask(SubTopology part, String topic, int partition) {
@@ -59,7 +58,7 @@ final class DownstreamTimes {
     }
 
     /** Passes to the tasks the times that they have committed while the application had repartition topics. */
-    void resumeFromTopics(
+    public void resumeFromTopics(
             Set<TopicPartition> committed, Function<Set<TopicPartition>, Map<TopicPartition, String>> read) {
         readers.keySet().retainAll(committed);
         read.apply(readers.keySet())
@@ -68,7 +67,7 @@ final class DownstreamTimes {
     }
 
     /** Returns the metadata for a partition of a repartition topic, with the times that inputs have carried for its task. */
-    static CommitMetadata moveInto(
+    public static CommitMetadata moveInto(
             CommitMetadata own, Map<String, Long> carried, SubTopology part, String topic, int partition) {
         String owner = PREFIX + partition;
         Map<String, Long> timesMs = new TreeMap<>(own.emittedMs());
@@ -77,20 +76,20 @@ final class DownstreamTimes {
                 timesMs.merge(name.substring(owner.length()), timeMs, Math::max);
             }
         });
-        long ofTaskMs = carried.getOrDefault(entryOfTask(part, topic, partition), TaskProgress.NONE);
+        long ofTaskMs = carried.getOrDefault(entryOfTask(part, topic, partition), WatermarkInput.NONE);
         return new CommitMetadata(Math.max(own.partitionTimeMs(), ofTaskMs), timesMs);
     }
 
-    private static String ownerOfOperators(Task task) {
+    private static String ownerOfOperators(TimedTask task) {
         return PREFIX + task.id().partition();
     }
 
     /** Passes the times in the metadata of an offset to their tasks, and returns the rest of it. */
-    CommitMetadata resume(CommitMetadata committed) {
+    public CommitMetadata resume(CommitMetadata committed) {
         Map<String, Long> ofStores = new TreeMap<>();
         committed.emittedMs().forEach((name, timeMs) -> {
             int operatorAt = name.indexOf(OperatorTimes.PREFIX);
-            Task task = tasks.get(name);
+            TimedTask task = tasks.get(name);
             if (!name.startsWith(PREFIX)) {
                 ofStores.put(name, timeMs);
             } else if (task != null) {
@@ -105,7 +104,7 @@ final class DownstreamTimes {
     }
 
     /** Distributes the tasks over the inputs, which are read from these offsets. */
-    void start(Map<TopicPartition, Long> offsets) {
+    public void start(Map<TopicPartition, Long> offsets) {
         List<TopicPartition> inputs = List.copyOf(offsets.keySet());
         List<String> names = List.copyOf(tasks.keySet());
         for (int i = 0; i < names.size() && !inputs.isEmpty(); i++) {
@@ -117,12 +116,12 @@ final class DownstreamTimes {
     }
 
     /** Adds to the offsets of a commit the unchanged ones whose metadata has changed. */
-    void addOffsets(Map<TopicPartition, Long> nextOffsets) {
+    public void addOffsets(Map<TopicPartition, Long> nextOffsets) {
         carriers.forEach((input, carrier) -> {
             carrier.nextOffset = nextOffsets.getOrDefault(input, carrier.nextOffset);
             Map<String, Long> timesMs = new HashMap<>();
             carrier.tasks.forEach((name, task) -> {
-                if (task.streamTimeMs() != TaskProgress.NONE) {
+                if (task.streamTimeMs() != WatermarkInput.NONE) {
                     timesMs.put(name, task.streamTimeMs());
                     task.operatorTimes().addTo(timesMs, ownerOfOperators(task));
                 }
@@ -135,7 +134,7 @@ final class DownstreamTimes {
     }
 
     /** Returns the metadata of an input together with the times that {@link #addOffsets} has found. */
-    CommitMetadata addTimes(TopicPartition input, CommitMetadata own) {
+    public CommitMetadata addTimes(TopicPartition input, CommitMetadata own) {
         Carrier carrier = carriers.get(input);
         if (carrier == null) {
             return own;

@@ -1,4 +1,4 @@
-package io.splashdam.streams.engine.task;
+package io.splashdam.streams.engine.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

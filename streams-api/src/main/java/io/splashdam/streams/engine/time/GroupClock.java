@@ -1,12 +1,6 @@
-package io.splashdam.streams.engine.runtime;
+package io.splashdam.streams.engine.time;
 
-import io.splashdam.streams.engine.task.Task;
-import io.splashdam.streams.engine.time.CombinedWatermark;
-import io.splashdam.streams.engine.time.EventClock;
-import io.splashdam.streams.engine.time.HeldTimes;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.WatermarkInput;
-import io.splashdam.streams.engine.time.WriterTime;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -14,44 +8,46 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Advances the clocks of {@link ConnectedTasks} with watermarks or with held records before them: before each record
- * that has a new logical time, and in each round of the thread.
+ * Advances the clocks of tasks that take their records in one order, and that have watermarks or held records before them:
+ * before each record that has a new logical time, and in each round of the thread.
  *
- * <p>Owned by the stream thread. Methods that advance throw an {@link io.splashdam.streams.engine.operator.OperatorFailure}
- * if the user's code fails.
+ * <p>Pure. Owned by the stream thread. Methods that advance throw the failures of operators.
  */
-final class GroupClock {
+public final class GroupClock {
     /** The time of an idle task may follow the wall clock. It is committed at this interval, so that one commit does not cause the next. */
     private static final long IDLE_INTERVAL_MS = 500;
 
-    private final List<Task> upstreamFirst;
-    private final List<InputQueue> queues;
+    private final List<TimedTask> upstreamFirst;
+    private final List<PartitionClock> inputs;
+    private final boolean mayWait;
     private final Runnable drainExchanges;
     private final List<CombinedWatermark> beforeExchanges = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
     private long logicalTimeMs = Long.MIN_VALUE;
     private long committedAtMs;
 
-    private record Output(long key, Task task, EventClock sink) {}
+    private record Output(long key, TimedTask task, EventClock sink) {}
 
     /**
      * @param tasks upstream tasks first
      * @param logTopic returns the name in the log of a topic that is written
+     * @param mayWait false if no record waits for the writers of a partition
      */
-    GroupClock(
-            Map<Task, SubTopology> tasks,
-            List<InputQueue> queues,
+    public GroupClock(
+            Map<? extends TimedTask, SubTopology> tasks,
+            List<PartitionClock> inputs,
             OrderPlan plan,
             UnaryOperator<String> logTopic,
+            boolean mayWait,
             Runnable drainExchanges) {
+        this.mayWait = mayWait;
         this.upstreamFirst = List.copyOf(tasks.keySet());
-        this.queues = queues;
+        this.inputs = inputs;
         this.drainExchanges = drainExchanges;
         tasks.forEach((task, part) -> {
             task.afterCalls(() -> advance(WatermarkInput.NONE));
@@ -70,13 +66,12 @@ final class GroupClock {
      *
      * @param before the ids of the sub-topologies whose records reach the topic
      */
-    void connect(String topic, Map<Task, SubTopology> tasks, Set<Integer> before) {
+    public void connect(String topic, Map<? extends TimedTask, SubTopology> tasks, Set<Integer> before) {
         CombinedWatermark watermark = new CombinedWatermark();
-        List<InputQueue> sources = queues.stream()
-                .filter(queue -> queue.watermark() != null
-                        && before.contains(queue.task().id().subtopology()))
+        List<PartitionClock> sources = inputs.stream()
+                .filter(input -> input.hasWatermark() && before.contains(input.subTopology()))
                 .toList();
-        sources.forEach(queue -> watermark.add(Objects.requireNonNull(queue.watermark())));
+        sources.forEach(input -> watermark.add(input.watermark()));
         beforeExchanges.add(watermark);
         List<EventClock> sinks = new ArrayList<>();
         tasks.forEach((task, part) -> part.sinks().stream()
@@ -104,8 +99,9 @@ final class GroupClock {
         return heldMs;
     }
 
-    /** Called before a record is processed. */
-    void beforeRecord(long ofRecordMs) {
+    /** Called before a record is processed, with its timestamp and its logical time. */
+    public void beforeRecord(PartitionClock input, long timestampMs, long ofRecordMs) {
+        input.advanceWatermark(timestampMs);
         if (ofRecordMs != logicalTimeMs) {
             logicalTimeMs = ofRecordMs;
             advance(ofRecordMs);
@@ -113,16 +109,16 @@ final class GroupClock {
     }
 
     /** Advances between records, but not past those that wait or are known to come. Returns true if records were forwarded. */
-    boolean advance() {
+    public boolean advance() {
         if (!upstreamFirst.get(0).isIdle()) {
             return advance(WatermarkInput.NONE);
         }
         long upToMs = Long.MAX_VALUE;
-        for (InputQueue queue : queues) {
-            if (!queue.isEmpty()) {
+        for (PartitionClock input : inputs) {
+            if (!input.isEmpty()) {
                 return advance(logicalTimeMs);
             }
-            upToMs = Math.min(upToMs, queue.promisedTimeMs());
+            upToMs = mayWait ? Math.min(upToMs, input.promisedTimeMs()) : upToMs;
         }
         return advance(upToMs);
     }
@@ -142,11 +138,11 @@ final class GroupClock {
     }
 
     /** Returns true if later tasks need a commit to learn the time of these. */
-    boolean hasUncommitted(long nowMs) {
-        if (outputs.isEmpty() || queues.isEmpty()) {
+    public boolean hasUncommitted(long nowMs) {
+        if (outputs.isEmpty() || inputs.isEmpty()) {
             return false;
         }
-        Map<Long, WriterTime> committed = queues.get(0).times();
+        Map<Long, WriterTime> committed = inputs.get(0).outputTimes();
         boolean isDue = Math.abs(nowMs - committedAtMs) >= IDLE_INTERVAL_MS;
         Map<Long, WriterTime> times = times();
         return outputs.stream().anyMatch(output -> {
@@ -156,21 +152,23 @@ final class GroupClock {
         });
     }
 
-    /** Passes the times of the outputs to the queues. Returns those whose offsets have to be committed with them. */
-    List<InputQueue> onCommit(long nowMs) {
+    /** Passes the times of the outputs to the inputs. Returns those whose offsets have to be committed with them. */
+    public List<TopicPartition> onCommit(long nowMs) {
         Map<Long, WriterTime> times = times();
-        List<InputQueue> changed =
-                queues.stream().filter(queue -> !queue.times().equals(times)).toList();
-        changed.forEach(queue -> queue.setTimes(times));
+        List<TopicPartition> changed = new ArrayList<>();
+        for (PartitionClock input : inputs) {
+            if (input.setOutputTimes(times)) {
+                changed.add(input.partition());
+            }
+        }
         committedAtMs = nowMs;
         return changed;
     }
 
     /** A task keeps its committed times until it knows its writers. Later tasks would otherwise stop their time. */
     private Map<Long, WriterTime> times() {
-        if (queues.stream()
-                .anyMatch(queue -> queue.isSplit() && !queue.writerClocks().areKnown())) {
-            return queues.get(0).times();
+        if (inputs.stream().anyMatch(input -> !input.knowsWriters())) {
+            return inputs.get(0).outputTimes();
         }
         Map<Long, WriterTime> times = new HashMap<>();
         for (Output output : outputs) {
@@ -189,8 +187,8 @@ final class GroupClock {
 
     /** After a restart, a task still promises its last position. It must not take back the watermark of that position. */
     private long committedWatermarkMs(Output output) {
-        return queues.stream()
-                .mapToLong(queue -> queue.times()
+        return inputs.stream()
+                .mapToLong(input -> input.outputTimes()
                         .getOrDefault(output.key, WriterTime.UNKNOWN)
                         .watermarkMs())
                 .min()

@@ -1,8 +1,6 @@
-package io.splashdam.streams.engine.runtime;
+package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.time.Position;
-import io.splashdam.streams.engine.time.PositionHeader;
 import java.util.List;
 import java.util.function.LongPredicate;
 
@@ -12,9 +10,9 @@ import java.util.function.LongPredicate;
  * @param topic the name of the topic in the topology
  * @param isOrdered false if the task takes its records by their timestamps, as in Kafka Streams
  * @param writers the tasks whose records are merged; empty if the partition is read like a source
- * @param application see {@link io.splashdam.streams.engine.time.OrderPlan#applicationNumber}
+ * @param application see {@link OrderPlan#applicationNumber}
  */
-record InputOrder(
+public record InputOrder(
         String topic,
         TopicPartition partition,
         Kind kind,
@@ -23,7 +21,7 @@ record InputOrder(
         boolean extractsTimestamps,
         int application,
         long watermarkBoundMs) {
-    enum Kind {
+    public enum Kind {
         STREAM,
         TABLE,
         /** A repartition topic with blocks. */
@@ -32,16 +30,16 @@ record InputOrder(
         REPARTITION
     }
 
-    boolean refusesBlocks() {
+    public boolean refusesBlocks() {
         return kind == Kind.REPARTITION;
     }
 
     /** Returns true if the records of a writer get their positions here, from their timestamps. */
-    boolean hasLogicalTime(long writer) {
+    public boolean hasLogicalTime(long writer) {
         return isOrdered && (writer == PositionHeader.NO_WRITER || extractsTimestamps || writers.isEmpty());
     }
 
-    PositionRule rule(long writer, LongPredicate isFuture) {
+    public PositionRule rule(long writer, LongPredicate isFuture) {
         if (!isOrdered) {
             return new PositionRule.ByTimestamp();
         }

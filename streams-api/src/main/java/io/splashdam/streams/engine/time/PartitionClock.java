@@ -1,0 +1,192 @@
+package io.splashdam.streams.engine.time;
+
+import static io.splashdam.streams.engine.time.WatermarkInput.NONE;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.kstream.Watermarks;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time of one partition that a task reads: its greatest timestamp, its watermark, and what its writers hold. These
+ * times are committed with the offset.
+ *
+ * <p>Pure. Owned by the stream thread.
+ */
+public final class PartitionClock {
+    // The entries of the ExtractedHold in the metadata.
+    private static final String WRITTEN = CommitMetadata.OF_INPUT + "written";
+    private static final String SAFE = CommitMetadata.OF_INPUT + "safe";
+
+    private final InputOrder order;
+    private final int subTopology;
+    private final WallClock wallClock;
+    private final BooleanSupplier isEmpty;
+    private final WriterClocks writers;
+    private final ExtractedHold extractedHold = new ExtractedHold();
+
+    /** Null unless the partition is one of a source with watermarks. */
+    private final @Nullable PartitionWatermark watermark;
+
+    private long partitionTimeMs = NONE;
+
+    /** The times of the task's outputs that the offset is committed with; see {@link GroupClock}. */
+    private Map<Long, WriterTime> outputTimes = Map.of();
+
+    /** Tells the time of the thread that reads the partition. */
+    public interface WallClock {
+        long nowMs();
+
+        /** Returns true for a timestamp that must not advance the time. */
+        boolean isFuture(long timestampMs);
+
+        /** Called for such a record when it is processed. */
+        void reportFuture(TopicPartition partition, long offset, long timestampMs);
+    }
+
+    /**
+     * @param watermarks null if the source has none
+     * @param isEmpty returns true if all records that have been read are processed
+     */
+    public PartitionClock(
+            InputOrder order,
+            int subTopology,
+            @Nullable Watermarks watermarks,
+            WallClock wallClock,
+            BooleanSupplier isEmpty) {
+        this.order = order;
+        this.subTopology = subTopology;
+        this.wallClock = wallClock;
+        this.isEmpty = isEmpty;
+        this.writers = new WriterClocks(order.watermarkBoundMs());
+        this.watermark = watermarks == null ? null : new PartitionWatermark(watermarks, wallClock.nowMs());
+    }
+
+    /** Adds a writer whose records are read into a stamp. */
+    public WriterClock addWriter(Stamp record) {
+        return writers.add(record);
+    }
+
+    /** Makes a task follow this partition. Watermarks come from a source or pass a repartition topic, and holds pass all topics. */
+    public void connect(TaskClock task, String source, OrderPlan plan) {
+        if (watermark != null) {
+            task.addInput(watermark);
+        }
+        if (hasWriters()) {
+            task.addHold(source, this::heldMs);
+        }
+        if (plan.passesWatermarks(order.topic())) {
+            task.addInput(writers);
+        }
+    }
+
+    private long heldMs() {
+        return order.extractsTimestamps()
+                ? extractedHold.translate(writers.heldMs(), partitionTimeMs)
+                : writers.heldMs();
+    }
+
+    /** Continues from the metadata of the committed offset. */
+    public void resume(CommitMetadata metadata) {
+        partitionTimeMs = metadata.partitionTimeMs();
+        outputTimes = MergeState.decodeOfTask(metadata.order()).times();
+        if (watermark != null) {
+            watermark.onRead(partitionTimeMs, wallClock.nowMs());
+        }
+        extractedHold.resume(
+                metadata.emittedMs().getOrDefault(WRITTEN, NONE),
+                metadata.emittedMs().getOrDefault(SAFE, NONE));
+    }
+
+    /** Adds what {@link #resume} needs besides {@link #partitionTimeMs} and {@link #outputTimes}. */
+    public CommitMetadata addEntries(CommitMetadata metadata) {
+        return hasWriters() && order.extractsTimestamps()
+                ? metadata.with(WRITTEN, extractedHold.writtenMs()).with(SAFE, extractedHold.safeMs())
+                : metadata;
+    }
+
+    /** Called for the next record of a writer, which may have to wait. That of the only writer advances the watermark already. */
+    public void onRead(long timestampMs, long logTimestampMs) {
+        if (hasWriters()) {
+            extractedHold.onRead(logTimestampMs);
+        } else {
+            advanceWatermark(timestampMs);
+        }
+    }
+
+    /** Lets a record that is about to be processed advance the watermark. */
+    void advanceWatermark(long timestampMs) {
+        if (watermark != null) {
+            watermark.onRead(wallClock.isFuture(timestampMs) ? NONE : timestampMs, wallClock.nowMs());
+        }
+    }
+
+    /** Called for each record that is passed to the task. */
+    public void onProcessed(long offset, long timestampMs) {
+        if (timestampMs > partitionTimeMs && order.isOrdered() && wallClock.isFuture(timestampMs)) {
+            wallClock.reportFuture(order.partition(), offset, timestampMs);
+        } else if (timestampMs > partitionTimeMs) {
+            partitionTimeMs = timestampMs;
+        }
+    }
+
+    /** Lets the watermark become idle. The end of the partition is checked first, because the remaining records would be late. */
+    public void checkIdle(BooleanSupplier isAtEnd) {
+        if (watermark != null) {
+            watermark.onWallClock(wallClock.nowMs(), () -> isEmpty() && isAtEnd.getAsBoolean());
+        }
+    }
+
+    /** Returns the greatest timestamp of the processed records, or -1. */
+    public long partitionTimeMs() {
+        return partitionTimeMs;
+    }
+
+    public Map<Long, WriterTime> outputTimes() {
+        return outputTimes;
+    }
+
+    /** Returns false if these are the present times. */
+    boolean setOutputTimes(Map<Long, WriterTime> times) {
+        boolean hasChanged = !outputTimes.equals(times);
+        outputTimes = times;
+        return hasChanged;
+    }
+
+    TopicPartition partition() {
+        return order.partition();
+    }
+
+    int subTopology() {
+        return subTopology;
+    }
+
+    boolean isEmpty() {
+        return isEmpty.getAsBoolean();
+    }
+
+    boolean hasWatermark() {
+        return watermark != null;
+    }
+
+    /** Requires {@link #hasWatermark}. */
+    PartitionWatermark watermark() {
+        return Objects.requireNonNull(watermark);
+    }
+
+    private boolean hasWriters() {
+        return !order.writers().isEmpty();
+    }
+
+    /** Returns true if a record or a promise of each task that writes the partition has arrived since the start. */
+    boolean knowsWriters() {
+        return !hasWriters() || writers.areKnown();
+    }
+
+    /** Returns the logical time up to which the empty partition gets no more records from the tasks that write it. */
+    long promisedTimeMs() {
+        return hasWriters() ? writers.promisedTimeMs() : Long.MAX_VALUE;
+    }
+}

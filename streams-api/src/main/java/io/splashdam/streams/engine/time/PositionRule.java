@@ -1,0 +1,76 @@
+package io.splashdam.streams.engine.time;
+
+import java.util.function.LongPredicate;
+
+/** Gives the records of one writer in a partition their positions. */
+public sealed interface PositionRule {
+    /**
+     * Sets the position of a record.
+     *
+     * @param row the number of the record in its partition
+     * @param logicalTimeMs that of the previous record
+     * @param into has the stamp of the record if the rule {@link #needsStamps}
+     */
+    void locate(long row, long timestampMs, long logicalTimeMs, Stamp into);
+
+    /** Returns true if the stamps that the writer has given its records have to be read. */
+    boolean needsStamps();
+
+    /** Returns true if a record is expected not to precede the one before it. */
+    default boolean isMonotonic() {
+        return true;
+    }
+
+    /** Orders records as Kafka Streams does: by the timestamps of the next records of the partitions. */
+    record ByTimestamp() implements PositionRule {
+        @Override
+        public void locate(long row, long timestampMs, long logicalTimeMs, Stamp into) {
+            into.position().clear().append(timestampMs);
+        }
+
+        @Override
+        public boolean needsStamps() {
+            return false;
+        }
+
+        @Override
+        public boolean isMonotonic() {
+            return false;
+        }
+    }
+
+    /**
+     * Makes the records a source partition, whose logical time is its greatest timestamp so far.
+     *
+     * @param source see {@link Position#source}
+     * @param application the first step of the path
+     * @param needsStamps true if the records have stamps, whose times apply
+     * @param isFuture returns true for a timestamp that must not advance the time
+     */
+    record OfSource(long source, int application, boolean needsStamps, LongPredicate isFuture) implements PositionRule {
+        @Override
+        public void locate(long row, long timestampMs, long logicalTimeMs, Stamp into) {
+            long timeMs = timestampMs > logicalTimeMs && !isFuture.test(timestampMs) ? timestampMs : logicalTimeMs;
+            into.position().set(timeMs, source, row).append(application);
+        }
+    }
+
+    /**
+     * Keeps the positions that the writer has given its records.
+     *
+     * @param application a further step of the path if the topic can have several readers, or else -1
+     */
+    record OfWriter(int application) implements PositionRule {
+        @Override
+        public boolean needsStamps() {
+            return true;
+        }
+
+        @Override
+        public void locate(long row, long timestampMs, long logicalTimeMs, Stamp into) {
+            if (application >= 0) {
+                into.position().append(application);
+            }
+        }
+    }
+}
