@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import java.util.Collections;
 import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -155,6 +156,60 @@ class KeptOrRefusedOrderIT {
         active.close();
         assertThat(standby.endInput(Rig.TIMEOUT)).isTrue();
         Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("a", "b"));
+    }
+
+    @Test
+    void secondInstanceWithALocalExchangeStandsByIfNoTransactionFencesTheFirst(@TempDir Path other) throws Exception {
+        String guarantee = "processing.guarantee";
+        KafkaStreams first = rig.start(Mode.STANDALONE, Rig::copy, guarantee, "at_least_once");
+        catchUp(first);
+        KafkaStreams second =
+                rig.start(Mode.STANDALONE, Rig::copy, guarantee, "at_least_once", "state.dir", other.toString());
+        catchUp(second);
+
+        rig.lines.writeByKey("in", "k", "a", 1);
+        catchUp(first);
+        first.close();
+        rig.lines.writeByKey("in", "k", "b", 2);
+        catchUp(second);
+
+        assertThat(rig.lines.values("out")).containsExactly("a", "b");
+    }
+
+    @Test
+    void recordNeverMeetsItsOwnResultsHoweverLargeTheyAre() throws Exception {
+        rig.lines.writeByKey("in", "k", "1000", 1);
+        rig.lines.writeByKey("in", "k", "1", 2);
+        String large = "x".repeat(10_000);
+        Consumer<StreamsBuilder> topology = builder -> {
+            KStream<String, String> in = builder.stream("in");
+            KTable<String, String> totals = in.flatMapValues(
+                            count -> Collections.nCopies(Integer.parseInt(count), large))
+                    .groupBy((key, value) -> key)
+                    .aggregate(() -> "0", (key, value, total) -> "" + (Long.parseLong(total) + value.length()));
+            in.leftJoin(totals, (count, total) -> count + " after " + total).to("out");
+        };
+
+        catchUp(rig.start(Mode.EMBEDDED, topology));
+
+        assertThat(rig.lines.values("out")).containsExactly("1000 after null", "1 after 10000000");
+    }
+
+    @Test
+    void recordWhoseResultsDoNotFitIntoACycleStopsTheApplication() throws Exception {
+        rig.lines.writeByKey("in", "k", "v", 1);
+        List<String> tooMany =
+                Collections.nCopies((int) (Runtime.getRuntime().maxMemory() / 80_000) + 1, "x".repeat(10_000));
+
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> in = builder.stream("in");
+            KTable<String, String> last =
+                    in.flatMapValues(value -> tooMany).groupBy((key, value) -> key).reduce((one, two) -> two);
+            in.leftJoin(last, (value, row) -> value).to("out");
+        });
+
+        assertThat(Rig.failureOf(app)).hasMessageContainingAll("Topic in", "offset 0", "Increase -Xmx");
+        assertThat(rig.lines.values("out")).isEmpty();
     }
 
     @Test

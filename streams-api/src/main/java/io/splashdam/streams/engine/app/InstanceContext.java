@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.state.CachePool;
 import io.splashdam.state.CacheSize;
 import io.splashdam.streams.KafkaClientSupplier;
@@ -89,10 +90,13 @@ public record InstanceContext(
                 new AtomicReference<>(List.of()));
     }
 
-    /** If the start chooses {@code exchange=local}, further instances stand by instead of replacing the first one. */
+    /**
+     * With {@code exchange=local}, further instances stand by. If that exchange is set and a transaction can fence the
+     * first instance, they replace it instead, so that a restart after a crash need not wait for an election.
+     */
     private static LogClient configured(LogClient logClient, AppSettings settings) {
         LogClient own = logClient.withSettings(settings.given());
-        return settings.exchange().isPresent()
+        return settings.exchange().isPresent() && settings.guarantee() == ProcessingGuarantee.EXACTLY_ONCE
                 ? own
                 : own.withElections(StoreDefinitions.topic(settings.applicationId()));
     }

@@ -162,9 +162,9 @@ public final class ChangeCheck {
         warnOfTwins();
         if (exchange() == Exchange.LOCAL && settings.exchange(logClient) != Exchange.LOCAL) {
             log.warn(
-                    "Application {} has one active instance, with exchange=local, because it has run so before, or because records"
-                            + " lead back to their tasks, as in a foreign-key join. docs/scaling.md explains how to share its tasks",
-                    applicationId);
+                    "Application {} has one active instance, with exchange=local, because {}. docs/scaling.md explains how to share its tasks",
+                    applicationId,
+                    exchange.reasonForLocal());
         }
         // Programs for Kafka Streams have never had this order, and processing.order=arrival gives it up.
         String effect = settings.text("processing.order").equals("arrival") ? "" : exchange.effectOnJoins();

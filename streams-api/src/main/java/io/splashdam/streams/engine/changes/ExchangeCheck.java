@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
@@ -34,6 +35,7 @@ final class ExchangeCheck {
     private final AppSettings settings;
     private final LogClient logClient;
     private final StoreDefinition recorded;
+    private final Function<Exchange, OrderPlan> orderWith;
     private final List<String> existing;
     private final @Nullable Exchange before;
     private final Exchange exchange;
@@ -56,13 +58,14 @@ final class ExchangeCheck {
         this.settings = settings;
         this.logClient = logClient;
         this.recorded = recorded;
+        this.orderWith = orderWith;
         this.existing = repartitions()
                 .filter(topic -> topics.contains(Exchange.physical(applicationId, topic)))
                 .toList();
         String name = recorded.get(StoreDefinition.EXCHANGE);
         // Kafka Streams records nothing.
         this.before = !name.isEmpty() ? Exchange.of(name) : existing.isEmpty() ? null : Exchange.TOPIC;
-        this.exchange = settings.exchange().orElseGet(() -> before != null ? before : ofNewApplication(orderWith));
+        this.exchange = settings.exchange().orElseGet(() -> before != null ? before : ofNewApplication());
         expectSupported(settings);
         this.problem = findProblem();
     }
@@ -72,7 +75,7 @@ final class ExchangeCheck {
     }
 
     /** Returns the default of the log, unless only another exchange keeps the order. */
-    private Exchange ofNewApplication(Function<Exchange, OrderPlan> orderWith) {
+    private Exchange ofNewApplication() {
         Exchange byDefault = logClient.defaultExchange();
         if (topology.repartitions().isEmpty()) {
             return byDefault;
@@ -167,6 +170,20 @@ final class ExchangeCheck {
                 ? ""
                 : change + ", and there are unread rows in " + String.join(", ", unread)
                         + ". Stop the input, and run the application as it was until it has caught up";
+    }
+
+    /** Says why the application has {@code exchange=local} although that is neither set nor the default. */
+    String reasonForLocal() {
+        List<String> returning = topology.subTopologies().stream()
+                .map(SubTopology::id)
+                .map(orderWith.apply(Exchange.LOCAL)::returningTopics)
+                .flatMap(Set::stream)
+                .distinct()
+                .sorted()
+                .toList();
+        return returning.isEmpty()
+                ? "it has run so before"
+                : "operators need the order of records that come back through " + String.join(", ", returning);
     }
 
     /** Returns how joins can differ from those of a local exchange, or an empty text. */

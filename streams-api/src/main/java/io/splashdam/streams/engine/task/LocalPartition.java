@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the stream thread.
  */
 public final class LocalPartition {
-    /** Records are delivered between two input records, unless a single one causes more than this. */
+    /** Records are delivered between two input records, unless a single one causes more than this outside of a cycle. */
     private static final int MAX_BYTES = 4 << 20;
 
     private final LocalPartitions all;
@@ -42,6 +42,10 @@ public final class LocalPartition {
     /** Sets the input of the task that reads this partition. Must be called before the first record is added. */
     public void setReader(TaskInput input) {
         reader = input;
+    }
+
+    String topic() {
+        return partition.topic();
     }
 
     void setCycle(ReturningRecords records) {
@@ -73,25 +77,21 @@ public final class LocalPartition {
             read[row] = readFrom;
         }
         readOffsets[row] = readOffset;
+        long bytes = pending.sizeBytes();
+        long addedBytes = bytes - pendingBytes;
+        pendingBytes = bytes;
         if (cycle != null) {
-            cycle.add(this);
-            // One row of a foreign-key join can cause more responses than fit into memory.
-            if (pending.sizeBytes() > MAX_BYTES) {
-                cycle.remove(this);
-                deliver();
-            }
+            cycle.add(this, addedBytes);
             return;
         }
         if (isDeliveredAtOnce) {
             deliver();
             return;
         }
-        long bytes = pending.sizeBytes();
         if (row == 0) {
             all.onFilled(index);
         }
-        all.onAdded(bytes - pendingBytes);
-        pendingBytes = bytes;
+        all.onAdded(addedBytes);
         if (bytes > MAX_BYTES) {
             deliver();
         }

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class LocalPartitions {
     private static final int FULL_BYTES = 1 << 20;
 
+    /** Limits the records that one record may cause in a cycle. Their arrays are copied while they grow. */
+    private static final long MAX_CYCLE_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 8, 1 << 30);
+
     private final Map<String, List<LocalPartition>> byTopic = new HashMap<>();
     private final List<LocalPartition> upstreamFirst = new ArrayList<>();
     private final Map<Set<String>, ReturningRecords> cycles = new LinkedHashMap<>();
@@ -47,7 +50,7 @@ public final class LocalPartitions {
     /** Returns the queue of some topics that form a cycle, and creates it at the first call. */
     ReturningRecords cycle(Set<String> topics, Sequencer.Gate gate) {
         return cycles.computeIfAbsent(topics, any -> {
-            ReturningRecords cycle = new ReturningRecords(gate);
+            ReturningRecords cycle = new ReturningRecords(gate, MAX_CYCLE_BYTES);
             topics.forEach(topic -> Objects.requireNonNull(of(topic)).forEach(partition -> partition.setCycle(cycle)));
             return cycle;
         });

@@ -20,19 +20,25 @@ final class ReturningRecords {
     private final Queue<LocalPartition> queue = new ArrayDeque<>();
 
     private final Sequencer.Gate gate;
+    private final long maxBytes;
+
+    /** The size of the records that have been added since the queue was last empty. */
+    private long bytes;
 
     /** @param gate leads from the sources to the stage of the cycle */
-    ReturningRecords(Sequencer.Gate gate) {
+    ReturningRecords(Sequencer.Gate gate, long maxBytes) {
         this.gate = gate;
+        this.maxBytes = maxBytes;
     }
 
-    void add(LocalPartition partition) {
+    /** @throws IllegalStateException if the records are too large. Delivering some of them early would change results */
+    void add(LocalPartition partition, long addedBytes) {
+        bytes = (queue.isEmpty() ? 0 : bytes) + addedBytes;
         queue.add(partition);
-    }
-
-    /** Forgets the records of a partition that delivers them itself. */
-    void remove(LocalPartition partition) {
-        queue.removeIf(partition::equals);
+        if (bytes > maxBytes) {
+            throw new IllegalStateException("this record causes more than " + maxBytes + " bytes that wait until they come back through "
+                    + partition.topic() + ". The limit is an eighth of the heap, and at most 1 GB. Increase -Xmx, or set processing.order=arrival");
+        }
     }
 
     /** Delivers all records, including those that their readers add. */
