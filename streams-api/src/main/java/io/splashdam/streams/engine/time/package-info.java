@@ -5,6 +5,7 @@
  *   OrderPlan: where order is needed      Position: the place of a record
  *   lanes ─► Merge ─► operators ─► Sequencer, behind asynchronous calls ─► sinks, which write positions
  *              ▲ Frontier ◄─ UpstreamProgress ◄─ what the writers have committed
+ *   PartitionClock ─► GroupClock ─► TaskClock ─► the EventClock of each operator     watermarks and holds
  * </pre>
  *
  * <p>The package has no threads, clocks or I/O. Plans are immutable, and all else is owned by a stream thread.
