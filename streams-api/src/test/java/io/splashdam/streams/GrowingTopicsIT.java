@@ -100,6 +100,44 @@ class GrowingTopicsIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"EMBEDDED", "MEMBER"})
+    void recordsDoNotOvertakeThoseOfANewTopic(Mode mode) throws Exception {
+        rig.create("day-0");
+        Rig.catchUp(rig.start(
+                mode,
+                builder -> builder.<String, String>stream(Pattern.compile("day-.*"))
+                        .groupByKey()
+                        .reduce(String::concat)
+                        .toStream()
+                        .to("out")));
+
+        rig.create("day-1");
+        IntStream.range(0, 10).forEach(i -> rig.lines.writeByKey("day-" + (i + 1) % 2, "k", "" + i, i));
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).endsWith("0123456789"));
+    }
+
+    @Test
+    void repartitionedRecordsDoNotOvertakeThoseOfANewPartitionThatTheyAreMergedWith() throws Exception {
+        rig.create("other");
+        Rig.catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.<String, String>stream("in")
+                        .repartition(Repartitioned.numberOfPartitions(2))
+                        .merge(builder.stream("other"))
+                        .groupByKey()
+                        .reduce(String::concat)
+                        .toStream()
+                        .to("out")));
+
+        rig.grow("other", 2);
+        // This key belongs to the new partition.
+        IntStream.range(0, 10).forEach(i -> rig.lines.writeByKey(i % 2 == 0 ? "other" : "in", "d", "" + i, i));
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).endsWith("0123456789"));
+    }
+
+    @ParameterizedTest
     @CsvSource({"EMBEDDED, local", "EMBEDDED, topic", "STANDALONE, local"})
     void sourcesReadNewPartitionsAndTopics(Mode mode, String exchange) throws Exception {
         rig.lines.write("in", 0, "first");

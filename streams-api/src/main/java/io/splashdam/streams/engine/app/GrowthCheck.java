@@ -2,7 +2,10 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.time.OrderPlan;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -11,14 +14,17 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps records from overtaking those of new partitions, which have no tasks yet. Records that have been read are only
+ * Keeps records from overtaking those of new partitions and of new topics of a pattern, which no task reads yet. Records that have been read are only
  * processed if the topics before them still have the partitions of the plan.
  *
- * <p>A remote log is not asked for each poll, so a new partition can lag by {@link #MAX_AGE_NS}. Thread-safe.
+ * <p>A remote log is not asked for each poll, so a new partition can lag by {@link #MAX_AGE_NS}, or by a few
+ * response times if that is longer. Thread-safe.
  */
 final class GrowthCheck {
     private static final long MAX_AGE_NS = 250_000_000;
@@ -26,17 +32,23 @@ final class GrowthCheck {
     /** A stream thread has to poll and commit while the log does not respond. */
     private static final long MAX_WAIT_MS = 20;
 
+    private final String applicationId;
     private final LogClient logClient;
     private final Runnable onGrowth;
 
     /** Has a thread only while records arrive. */
     private final ExecutorService requests;
 
-    private volatile Map<String, Integer> planned = Map.of();
+    private volatile Planned planned = new Planned(Map.of(), List.of(), Set.of());
     private volatile long confirmedNs = System.nanoTime() - MAX_AGE_NS;
+    private volatile long maxAgeNs = MAX_AGE_NS;
     private @Nullable Future<Boolean> request;
 
+    /** @param ownTopics all topics that the application reads */
+    private record Planned(Map<String, Integer> partitions, List<Pattern> patterns, Set<String> ownTopics) {}
+
     GrowthCheck(String applicationId, LogClient logClient, Runnable onGrowth) {
+        this.applicationId = applicationId;
         this.logClient = logClient;
         this.onGrowth = onGrowth;
         this.requests = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
@@ -48,7 +60,7 @@ final class GrowthCheck {
 
     /** Returns the present numbers of partitions of the topics whose records a plan merges, also through other tasks. */
     Map<String, Integer> read(OrderPlan order) {
-        return order.upstream().stream()
+        return order.merged().stream()
                 .flatMap(part -> part.subTopology().sources().stream()
                         .flatMap(source -> source.topics().stream())
                         .filter(topic -> !part.application().topology().isRepartition(topic)))
@@ -56,14 +68,23 @@ final class GrowthCheck {
                 .collect(Collectors.toMap(topic -> topic, logClient::partitionCount));
     }
 
-    /** Sets what {@link #read} has returned before the latest plan was checked. */
-    void setPlanned(Map<String, Integer> partitions) {
-        planned = partitions;
+    /** @param earlier what {@link #read} has returned before the plan was made or checked */
+    void setPlanned(TopicWatch.Plan plan, Map<String, Integer> earlier) {
+        OrderPlan order = plan.tasks().order();
+        Map<String, Integer> partitions = new HashMap<>(read(order));
+        partitions.replaceAll(
+                (topic, now) -> plan.sourcePartitions().getOrDefault(topic, earlier.getOrDefault(topic, now)));
+        List<Pattern> patterns = plan.topology().subTopologies().stream()
+                .filter(part -> order.isOrdered(part.id()))
+                .flatMap(part -> part.sources().stream())
+                .flatMap(source -> Stream.ofNullable(source.pattern()))
+                .toList();
+        planned = new Planned(partitions, patterns, plan.sourcePartitions().keySet());
     }
 
     /** Returns true if no topic has grown. Returns false after a short wait if one has, or if that is unknown. */
     boolean isUnchanged() {
-        if (planned.isEmpty()) {
+        if (planned.partitions.isEmpty() && planned.patterns.isEmpty()) {
             return true;
         }
         boolean isUnchanged = logClient.hasGroups() ? isConfirmed() : compare();
@@ -76,12 +97,12 @@ final class GrowthCheck {
     /** Asks again at half of the age, so that a busy thread need not wait. */
     private boolean isConfirmed() {
         long ageNs = System.nanoTime() - confirmedNs;
-        if (ageNs < MAX_AGE_NS / 2) {
+        if (ageNs < maxAgeNs / 2) {
             return true;
         }
         Future<Boolean> response = request();
         try {
-            return ageNs < MAX_AGE_NS || response.get(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
+            return ageNs < maxAgeNs || response.get(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             // The TopicWatch reports a log that does not respond.
             return false;
@@ -100,13 +121,28 @@ final class GrowthCheck {
     }
 
     private boolean compare() {
-        boolean hasGrown = planned.entrySet().stream()
-                .anyMatch(topic -> logClient.partitionCount(topic.getKey()) > topic.getValue());
-        confirmedNs = System.nanoTime() - (hasGrown ? MAX_AGE_NS : 0);
+        long startNs = System.nanoTime();
+        boolean hasGrown = hasGrown(planned);
+        long endNs = System.nanoTime();
+        // Listing the topics of a large cluster takes long, and must not limit the rate of the application.
+        maxAgeNs = Math.min(10 * MAX_AGE_NS, Math.max(MAX_AGE_NS, 4 * (endNs - startNs)));
+        confirmedNs = endNs - (hasGrown ? maxAgeNs : 0);
         if (hasGrown) {
             onGrowth.run();
         }
         return !hasGrown;
+    }
+
+    private boolean hasGrown(Planned since) {
+        return since.partitions.entrySet().stream()
+                        .anyMatch(topic -> logClient.partitionCount(topic.getKey()) > topic.getValue())
+                || (!since.patterns.isEmpty()
+                        && logClient.topics().stream()
+                                .filter(topic -> !since.ownTopics.contains(topic))
+                                .filter(topic -> !FoundSources.isInternal(applicationId, topic))
+                                .anyMatch(topic -> since.patterns.stream()
+                                        .anyMatch(pattern ->
+                                                pattern.matcher(topic).matches())));
     }
 
     /** Waits for a request, so that it does not use the log client afterwards. */

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.state.CachePool;
 import io.splashdam.state.CacheSize;
 import io.splashdam.streams.KafkaClientSupplier;
@@ -15,6 +14,7 @@ import io.splashdam.streams.engine.metrics.ClientIds;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;

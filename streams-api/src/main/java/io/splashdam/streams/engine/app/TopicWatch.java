@@ -84,7 +84,7 @@ final class TopicWatch implements AutoCloseable {
         separate.read(context.members(topology, exchange));
         this.plan = plan(topology, firstPartitions);
         this.growth = new GrowthCheck(config.applicationId(), logClient, this::request);
-        growth.setPlanned(growth.read(plan.tasks().order()));
+        growth.setPlanned(plan, Map.of());
         separate.record(plan.tasks(), clock.millis());
         plan.tasks()
                 .order()
@@ -176,7 +176,7 @@ final class TopicWatch implements AutoCloseable {
                 // Records in additional partitions of a repartition topic would never be read.
                 createRepartitionTopics(plan.tasks());
             }
-            growth.setPlanned(upstream);
+            growth.setPlanned(plan, upstream);
             failure = null;
         } catch (StartFailure e) {
             failure = e;

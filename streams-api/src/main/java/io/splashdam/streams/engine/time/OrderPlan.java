@@ -376,6 +376,16 @@ public final class OrderPlan {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the sub-topologies whose records are merged with those of other tasks, here or later. */
+    public Set<Part> merged() {
+        return parts.values().stream()
+                .filter(part -> part.subTopology().sources().stream()
+                        .flatMap(source -> source.topics().stream())
+                        .anyMatch(awaitedWriters::containsKey))
+                .flatMap(part -> graph.upstream(part).stream())
+                .collect(Collectors.toSet());
+    }
+
     /** Returns true if the records for a topic carry their writer and position. */
     public boolean hasPositions(String topic) {
         return withPositions.contains(topic);
