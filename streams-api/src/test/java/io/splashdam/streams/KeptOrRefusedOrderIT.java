@@ -1,6 +1,5 @@
 package io.splashdam.streams;
 
-import java.util.Collections;
 import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,17 +8,20 @@ import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.Branched;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Predicate;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -28,6 +30,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where the order of time needs a choice or cannot be kept, the application says so instead of giving other results. */
 class KeptOrRefusedOrderIT {
@@ -203,8 +207,9 @@ class KeptOrRefusedOrderIT {
 
         KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
             KStream<String, String> in = builder.stream("in");
-            KTable<String, String> last =
-                    in.flatMapValues(value -> tooMany).groupBy((key, value) -> key).reduce((one, two) -> two);
+            KTable<String, String> last = in.flatMapValues(value -> tooMany)
+                    .groupBy((key, value) -> key)
+                    .reduce((one, two) -> two);
             in.leftJoin(last, (value, row) -> value).to("out");
         });
 
@@ -304,6 +309,38 @@ class KeptOrRefusedOrderIT {
         }));
 
         assertThat(rig.lines.values("out")).containsExactly("v00", "v11", "v22");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"filter", "split", "flatMap", "flatMapValues", "to", "topic"})
+    void operatorThatSelectsUpdatesSeesEachOfThemInABacklog(String operator) throws Exception {
+        List.of("10", "-30", "50").forEach(amount -> rig.lines.writeByKey("in", "k", amount, 1));
+        Predicate<String, String> isNegative = (key, balance) -> balance.startsWith("-");
+
+        catchUp(rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> balances = builder.<String, String>stream("in")
+                    .groupByKey()
+                    .reduce((sum, amount) -> "" + (Long.parseLong(sum) + Long.parseLong(amount)))
+                    .toStream();
+            switch (operator) {
+                case "filter" -> balances.filter(isNegative).to("out");
+                case "split" -> balances.split().branch(isNegative, Branched.withConsumer(some -> some.to("out")));
+                case "flatMap" ->
+                    balances.flatMap((key, sum) ->
+                                    Collections.nCopies(isNegative.test(key, sum) ? 1 : 0, KeyValue.pair(key, sum)))
+                            .to("out");
+                case "flatMapValues" ->
+                    balances.flatMapValues((key, sum) -> Collections.nCopies(isNegative.test(key, sum) ? 1 : 0, sum))
+                            .to("out");
+                case "to" -> balances.to((key, sum, context) -> isNegative.test(key, sum) ? "out" : "own");
+                default -> {
+                    balances.to("own");
+                    builder.<String, String>stream("own").filter(isNegative).to("out");
+                }
+            }
+        }));
+
+        assertThat(rig.lines.values("out")).containsExactly("-20");
     }
 
     @Test

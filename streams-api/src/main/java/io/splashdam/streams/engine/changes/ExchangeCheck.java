@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
@@ -13,6 +12,7 @@ import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -75,7 +75,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
     @Override
     public KStream<K, V> toStream(Named named) {
         String name = graph.name(given(named), "KTABLE-TOSTREAM-");
-        graph.addProcessor(name, node, PassThrough.factory());
+        graph.addProcessor(name, node, PassThrough.factory().withOrderUse(OrderUse.STREAMS_UPDATES));
         return new DslStream<>(graph, name, keySerde, valueSerde, false);
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import java.util.List;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,8 @@ public final class Branch implements StatelessOperator {
 
     /** Returns a factory for the operator. {@code branches} is read when a task is built. */
     public static OperatorFactory of(Branches branches) {
-        return context -> new Branch(context.output(), branches);
+        OperatorFactory plain = context -> new Branch(context.output(), branches);
+        return plain.withOrderUse(OrderUse.SELECTS);
     }
 
     @Override

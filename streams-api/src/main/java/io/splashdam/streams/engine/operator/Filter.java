@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,8 @@ public final class Filter implements StatelessOperator {
      * @param kept true to forward the records that match, false to forward all others
      */
     public static OperatorFactory of(BiPredicate<@Nullable Object, @Nullable Object> predicate, boolean kept) {
-        return context -> new Filter(context.output(), predicate, kept);
+        OperatorFactory plain = context -> new Filter(context.output(), predicate, kept);
+        return plain.withOrderUse(OrderUse.SELECTS);
     }
 
     @Override

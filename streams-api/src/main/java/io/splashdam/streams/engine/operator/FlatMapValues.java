@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,8 @@ public final class FlatMapValues implements StatelessOperator {
     public static OperatorFactory of(
             BiFunction<@Nullable Object, @Nullable Object, ? extends Iterable<? extends @Nullable Object>> mapper,
             boolean needsKeys) {
-        return context -> new FlatMapValues(context.output(), mapper, needsKeys);
+        OperatorFactory plain = context -> new FlatMapValues(context.output(), mapper, needsKeys);
+        return plain.withOrderUse(OrderUse.SELECTS);
     }
 
     @Override

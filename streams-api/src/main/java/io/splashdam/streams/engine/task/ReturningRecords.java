@@ -36,8 +36,10 @@ final class ReturningRecords {
         bytes = (queue.isEmpty() ? 0 : bytes) + addedBytes;
         queue.add(partition);
         if (bytes > maxBytes) {
-            throw new IllegalStateException("this record causes more than " + maxBytes + " bytes that wait until they come back through "
-                    + partition.topic() + ". The limit is an eighth of the heap, and at most 1 GB. Increase -Xmx, or set processing.order=arrival");
+            throw new IllegalStateException(
+                    "this record causes more than " + maxBytes + " bytes that wait until they come back through "
+                            + partition.topic()
+                            + ". The limit is an eighth of the heap, and at most 1 GB. Increase -Xmx, or set processing.order=arrival");
         }
     }
 

@@ -98,7 +98,7 @@ final class Observers {
     }
 
     private boolean observes(Node node) {
-        if (endsRepartitionedStream(node)) {
+        if (endsRepartitionedStream(node) || selectsUpdates(node)) {
             return true;
         }
         if (!(nodes.get(node) instanceof ProcessorNode processor)) {
@@ -112,10 +112,24 @@ final class Observers {
                         || store.shape().isExpiring());
         return hasTime
                 || switch (processor.operator().orderUse()) {
-                    case DELAYS, CONVERGES, LOOKS_UP, CHANGES_KEYS -> false;
                     case COUNTS -> receivesUpdates(node);
                     case OBSERVES -> !(processor.operator().isTableSource() && hasOneSequence(node));
+                    default -> false;
                 };
+    }
+
+    /** A filter for negative balances must see the balance -20, although the next record of the same commit makes it 30. */
+    private boolean selectsUpdates(Node node) {
+        boolean isSelecting = uses(node, OrderUse.SELECTS, OrderUse.SELECTS_AND_CHANGES_KEYS)
+                || (nodes.get(node) instanceof SinkNode sink && sink.topicExtractor() != null);
+        return isSelecting
+                && PipelineGraph.reach(List.of(node), each -> keepsState(each) ? Stream.empty() : before(each)).stream()
+                        .anyMatch(each -> uses(each, OrderUse.STREAMS_UPDATES));
+    }
+
+    private boolean uses(Node node, OrderUse... anyOf) {
+        return nodes.get(node) instanceof ProcessorNode processor
+                && List.of(anyOf).contains(processor.operator().orderUse());
     }
 
     /** Behind a repartitioning, one task has all records of a key, so a consumer or {@code foreach} can see their order. */
@@ -143,7 +157,8 @@ final class Observers {
             return application.isOutline() || application.topology().isRepartition(sink.topic());
         }
         return nodes.get(node) instanceof ProcessorNode processor
-                && (processor.operator().isCustom() || processor.operator().orderUse() == OrderUse.CHANGES_KEYS);
+                && (processor.operator().isCustom()
+                        || uses(node, OrderUse.CHANGES_KEYS, OrderUse.SELECTS_AND_CHANGES_KEYS));
     }
 
     private boolean keepsState(Node node) {

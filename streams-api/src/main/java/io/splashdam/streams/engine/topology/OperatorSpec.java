@@ -19,6 +19,12 @@ public interface OperatorSpec {
 
         /** It has no store, but its new keys can bring the records of different tasks together. */
         CHANGES_KEYS,
+        /** It has no store, but decides whether a record continues. Merged updates of a table would change its results. */
+        SELECTS,
+        /** It does both of these. */
+        SELECTS_AND_CHANGES_KEYS,
+        /** It turns the updates of a table into a stream. */
+        STREAMS_UPDATES,
         /** It only holds each record until the wall clock reaches its time, whatever its key is. */
         DELAYS
     }

@@ -192,6 +192,14 @@ final class Flows {
             String topic = output(table != null ? Pipeline.Kind.TABLE : Pipeline.Kind.STREAM);
             (table != null ? table.toStream() : flow.stream()).to(topic);
             describe((flow.isMergeable() ? "reduce, to " : "to ") + topic);
+            if (flow.table() != null && pipeline.partitions().size() % 3 == 0) {
+                String selected = topic("out", 1);
+                pipeline.outputs().put(selected, Pipeline.Kind.SEQUENCE);
+                table.toStream()
+                        .filter((key, value) -> Values.hash("" + value, 0, 3) == 0)
+                        .to(selected);
+                describe("toStream, filter, to " + selected);
+            }
         }
         return builder.build().snapshot();
     }
