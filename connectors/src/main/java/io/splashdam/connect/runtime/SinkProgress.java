@@ -4,7 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutputTransaction;
 import io.splashdam.streams.engine.runtime.TopicStamps;
-import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.engine.time.CommitMetadata;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
