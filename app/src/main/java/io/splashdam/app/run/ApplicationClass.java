@@ -5,6 +5,7 @@ import io.splashdam.shell.ExitCode;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Loads the class that {@code --app} or {@code app.NAME.class} names, and adapts it to {@link Application}. */
 final class ApplicationClass {
@@ -54,7 +56,8 @@ final class ApplicationClass {
 
     private static URL[] urls(List<Path> classpath) {
         List<URL> urls = new ArrayList<>();
-        for (Path path : classpath) {
+        for (Path path :
+                classpath.stream().flatMap(entry -> expanded(entry).stream()).toList()) {
             if (!Files.exists(path)) {
                 throw new CommandFailure(ExitCode.NOT_FOUND, "--classpath: " + path + " does not exist", "");
             }
@@ -66,6 +69,21 @@ final class ApplicationClass {
             }
         }
         return urls.toArray(URL[]::new);
+    }
+
+    /** As for {@code java -cp}, a last element {@code *} stands for the jars of its directory. */
+    private static List<Path> expanded(Path entry) {
+        if (!entry.endsWith("*")) {
+            return List.of(entry);
+        }
+        try (Stream<Path> files = Files.list(entry.resolveSibling(""))) {
+            return files.filter(file -> file.toString().matches(".*\\.(jar|JAR)"))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    ExitCode.NOT_FOUND, "--classpath: the directory of " + entry + " cannot be read", "");
+        }
     }
 
     private static Application instance(Class<?> type) {

@@ -68,7 +68,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--classpath",
             paramLabel = "JAR",
-            description = "Jars and directories with classes, separated by ':'; repeatable.")
+            description = "Jars and directories with classes, separated by ':'; DIR/* means its jars. Repeatable.")
     List<String> classpath = new ArrayList<>();
 
     @Option(
