@@ -7,8 +7,10 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.delay.Attempts;
+import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Retry;
 import io.splashdam.streams.processor.api.ContextualProcessor;
@@ -21,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -80,6 +83,19 @@ class DelayAppIT {
             splashdam.client().createTopicIfAbsent(topic, 2, Map.of());
         }
         return splashdam;
+    }
+
+    @Test
+    void aRetriedCallHasTheGivenName() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in", Consumed.with(STRING, STRING))
+                .retry(Retry.after(Duration.ofMillis(50)), Held.as("waiting"))
+                .mapAsync(
+                        (key, value, call) -> CompletableFuture.completedFuture(value),
+                        Async.perKey(),
+                        Named.as("look-up"));
+
+        assertThat(builder.build().describe().toString()).contains("Processor: look-up (", "<-- waiting");
     }
 
     @Test

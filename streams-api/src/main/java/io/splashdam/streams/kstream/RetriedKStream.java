@@ -37,6 +37,9 @@ public interface RetriedKStream<K, V> {
      */
     <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async calls);
 
+    /** Works like {@link #mapAsync(AsyncMapper, Async)}, with a name for the operator that makes the calls. */
+    <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async calls, Named named);
+
     /** Works like {@link KStream#foreach}, with retries. */
     void foreach(ForeachAction<? super K, ? super V> action);
 

@@ -9,6 +9,7 @@ import io.splashdam.streams.kstream.ForeachAction;
 import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KeyValueMapper;
+import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.RetriedKStream;
 import io.splashdam.streams.kstream.Retry;
 import io.splashdam.streams.kstream.ValueMapper;
@@ -60,6 +61,11 @@ final class DslRetry<K, V> implements RetriedKStream<K, V> {
     @Override
     public <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async calls) {
         return step().mapAsync(mapper, calls);
+    }
+
+    @Override
+    public <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async calls, Named named) {
+        return step().mapAsync(mapper, calls, named);
     }
 
     @Override
