@@ -37,6 +37,17 @@ public interface Sink extends AutoCloseable {
      */
     void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets) throws IOException, RejectedRecords;
 
+    /**
+     * Completes what has been written, if the target collects the records of several writes, as a file does. Called after
+     * each write, and regularly while there is none. Failures are those of {@link #write}.
+     *
+     * @param isForced true if everything has to be completed, and false for only what is due at {@code nowMs}
+     * @return true if nothing is left to complete
+     */
+    default boolean complete(long nowMs, boolean isForced) throws IOException {
+        return true;
+    }
+
     @Override
     void close() throws IOException;
 }

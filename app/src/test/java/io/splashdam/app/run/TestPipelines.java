@@ -140,6 +140,7 @@ public final class TestPipelines {
                 "source.in.topic=raw",
                 "source.in.commit.interval.ms=10",
                 "sink.out.type=file",
+                "sink.out.roll.ms=50",
                 "sink.out.topics=result",
                 "sink.out.commit.interval.ms=5",
                 "sink.out.directory=" + directory.resolve("out")));

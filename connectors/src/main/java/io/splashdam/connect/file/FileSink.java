@@ -12,20 +12,44 @@ import java.nio.file.Path;
  *   orders-0-00000000000000000000-00000000000000000999.txt      partition, first and last offset
  * </pre>
  *
- * A commit creates one file per partition. For larger files, raise {@code commit.interval.ms} and {@code commit.max.bytes}. Files may be
- * removed by other programs, except for {@code *.tmp} files, which are incomplete.
+ * Each partition has one open file, {@code *.tmp}, to which the commits append. It gets its final name when it is large or old enough,
+ * and when the sink stops. Other programs may remove files with final names.
  *
  * @param extension the extension of the file names, such as {@code jsonl}
+ * @param rollBytes {@code roll.bytes}: the commit with which a file reaches this size is its last one
+ * @param rollMs {@code roll.ms}: the time after its first record at which a file gets its final name; 0 for a file per commit
  */
-public record FileSink(Path directory, String extension) implements SinkConnector {
+public record FileSink(Path directory, String extension, long rollBytes, long rollMs) implements SinkConnector {
+    /** The default of {@code roll.bytes}. */
+    public static final long ROLL_BYTES = 128 << 20;
+
+    /** The default of {@code roll.ms}. */
+    public static final int ROLL_MS = 60_000;
+
     public FileSink {
         if (!extension.matches("[a-zA-Z0-9]{1,20}") || extension.equals("tmp")) {
             throw new IllegalArgumentException("extension=" + extension + ": expected letters and digits, not tmp");
         }
+        if (rollBytes < 1) {
+            throw new IllegalArgumentException("roll.bytes=" + rollBytes + ": expected at least 1");
+        }
+        if (rollMs < 0) {
+            throw new IllegalArgumentException("roll.ms=" + rollMs + ": expected at least 0");
+        }
     }
 
     public static FileSink into(Path directory) {
-        return new FileSink(directory, "txt");
+        return new FileSink(directory, "txt", ROLL_BYTES, ROLL_MS);
+    }
+
+    /** Returns a copy with another {@link #rollBytes}. */
+    public FileSink withRollBytes(long bytes) {
+        return new FileSink(directory, extension, bytes, rollMs);
+    }
+
+    /** Returns a copy with another {@link #rollMs}. */
+    public FileSink withRollMs(long ms) {
+        return new FileSink(directory, extension, rollBytes, ms);
     }
 
     @Override

@@ -13,15 +13,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Excludes a second writer with a lock on {@code .lock-ID}, and records the files of the last write in {@code .written-ID}.
- * After a crash, these files are known to be complete, even if another program has already removed them.
+ * Excludes a second writer with a lock on {@code .lock-ID}, and records the last file of each partition in {@code .written-ID}.
+ * After a crash, these files are known to be valid up to their recorded size, even if another program has already removed them.
  *
  * <pre>
- *   orders-0 1000 orders-0-00000000000000000000-00000000000000000999.txt      partition, next offset, name
+ *   orders-0 7 1000 52113 txt      partition, first offset, next offset, size, extension
  * </pre>
  */
 final class FileSinkLock implements AutoCloseable {
@@ -35,8 +36,20 @@ final class FileSinkLock implements AutoCloseable {
         this.written = written;
     }
 
-    /** A file that is complete under its temporary name. */
-    record Entry(TopicPartition partition, long nextOffset, String fileName) {}
+    /** Describes the valid part of a file. */
+    record Entry(TopicPartition partition, long firstOffset, long nextOffset, long bytes, String extension) {
+        String openName() {
+            return "%s-%020d.tmp".formatted(partition, firstOffset);
+        }
+
+        String finalName() {
+            return "%s-%020d-%020d.%s".formatted(partition, firstOffset, nextOffset - 1, extension);
+        }
+
+        Entry plus(long addedBytes, long newNextOffset) {
+            return new Entry(partition, firstOffset, newNextOffset, bytes + addedBytes, extension);
+        }
+    }
 
     static FileSinkLock take(Path directory, String id) throws IOException {
         Path path = directory.resolve(".lock-" + id);
@@ -62,31 +75,36 @@ final class FileSinkLock implements AutoCloseable {
         List<Entry> entries = new ArrayList<>();
         for (String line : Files.exists(written) ? Files.readAllLines(written) : List.<String>of()) {
             String[] words = line.split(" ", -1);
+            if (words.length < 5) {
+                // Earlier builds recorded only finished files, which the sink finds by their names.
+                continue;
+            }
             int hyphen = words[0].lastIndexOf('-');
             TopicPartition partition =
                     new TopicPartition(words[0].substring(0, hyphen), Integer.parseInt(words[0].substring(hyphen + 1)));
-            entries.add(new Entry(partition, Long.parseLong(words[1]), words[2]));
+            entries.add(new Entry(
+                    partition, Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]), words[4]));
         }
         return entries;
     }
 
     /** Replaces the stored entries atomically, before the files get their final names. */
-    void store(List<Entry> entries) throws IOException {
+    void store(Collection<Entry> entries) throws IOException {
         StringBuilder text = new StringBuilder();
         for (Entry entry : entries) {
-            text.append(entry.partition()).append(' ').append(entry.nextOffset());
-            text.append(' ').append(entry.fileName()).append('\n');
+            text.append(entry.partition()).append(' ').append(entry.firstOffset());
+            text.append(' ').append(entry.nextOffset()).append(' ').append(entry.bytes());
+            text.append(' ').append(entry.extension()).append('\n');
         }
         Path temporary = written.resolveSibling(written.getFileName() + ".tmp");
-        write(temporary, text.toString().getBytes(StandardCharsets.UTF_8));
+        write(temporary, text.toString().getBytes(StandardCharsets.UTF_8), StandardOpenOption.TRUNCATE_EXISTING);
         Files.move(temporary, written, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Writes a file and forces it to the disk. */
-    static void write(Path file, byte[] bytes) throws IOException {
+    /** Writes to a file and forces it to the disk. */
+    static void write(Path file, byte[] bytes, StandardOpenOption mode) throws IOException {
         ByteBuffer content = ByteBuffer.wrap(bytes);
-        try (FileChannel to = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+        try (FileChannel to = FileChannel.open(file, StandardOpenOption.CREATE, mode, StandardOpenOption.WRITE)) {
             while (content.hasRemaining()) {
                 to.write(content);
             }

@@ -18,10 +18,14 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,26 +33,23 @@ import java.util.regex.Pattern;
  * Writes files that are complete as soon as they have their final names.
  *
  * <pre>
- *   all temporary files, forced ─► their names in .written-ID ─► renamed ─► directory forced
- *      a failure or a kill: written again      a failure or a kill: renamed when the sink is opened again
+ *   append to the open files, forced ─► their sizes in .written-ID ─► … ─► cut to that size, renamed
+ *      a failure or a kill: written again      a failure or a kill: finished when the sink is opened again
  * </pre>
  */
 final class FileSinkWriter implements Sink {
-    private static final String TEMPORARY = ".tmp";
-
     private final FileSink sink;
     private final FileSinkLock lock;
     private final Map<TopicPartition, Long> positions;
+    private final Map<TopicPartition, Entry> lastFiles = new LinkedHashMap<>();
+    private final Set<TopicPartition> open = new HashSet<>();
+    private final Map<TopicPartition, Long> openSinceMs = new HashMap<>();
 
-    /** The files that were written before this sink was opened. Their offsets may not be committed until after the first write. */
-    private List<Entry> uncommitted;
-
-    private FileSinkWriter(
-            FileSink sink, FileSinkLock lock, Map<TopicPartition, Long> positions, List<Entry> uncommitted) {
-        this.uncommitted = uncommitted;
+    private FileSinkWriter(FileSink sink, FileSinkLock lock, Map<TopicPartition, Long> positions, List<Entry> stored) {
         this.sink = sink;
         this.lock = lock;
         this.positions = positions;
+        stored.forEach(entry -> lastFiles.put(entry.partition(), entry));
     }
 
     static FileSinkWriter open(FileSink sink, SinkConnector.Context context) throws IOException {
@@ -56,9 +57,9 @@ final class FileSinkWriter implements Sink {
         FileSinkLock lock = FileSinkLock.take(sink.directory(), context.id());
         try {
             Map<TopicPartition, Long> positions = new HashMap<>(context.committed());
-            List<Entry> uncommitted = lock.stored();
-            for (Entry entry : uncommitted) {
-                rename(sink, entry);
+            List<Entry> stored = lock.stored();
+            for (Entry entry : stored) {
+                finish(sink.directory(), entry);
                 if (context.partitions().contains(entry.partition())) {
                     positions.merge(entry.partition(), entry.nextOffset(), Math::max);
                 }
@@ -69,19 +70,28 @@ final class FileSinkWriter implements Sink {
             for (TopicPartition partition : context.partitions()) {
                 found(sink, partition).forEach(next -> positions.merge(partition, next, Math::max));
             }
-            return new FileSinkWriter(sink, lock, positions, uncommitted);
+            return new FileSinkWriter(sink, lock, positions, stored);
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
         }
     }
 
-    /** Gives a complete file its final name. The file may already have been renamed, or even removed. */
-    private static void rename(FileSink sink, Entry entry) throws IOException {
-        Path file = sink.directory().resolve(entry.fileName());
-        Path temporary = sink.directory().resolve(entry.fileName() + TEMPORARY);
-        if (Files.exists(temporary)) {
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    /** Gives a file its final name, without the rest of a failed write. It may already have been renamed, or even removed. */
+    private static void finish(Path directory, Entry entry) throws IOException {
+        Path file = directory.resolve(entry.openName());
+        if (Files.exists(file)) {
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                channel.truncate(entry.bytes()).force(true);
+            }
+            Files.move(file, directory.resolve(entry.finalName()), StandardCopyOption.ATOMIC_MOVE);
+            forceNames(directory);
+        }
+    }
+
+    private static void forceNames(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
         }
     }
 
@@ -91,7 +101,7 @@ final class FileSinkWriter implements Sink {
         // The file is empty if the process was killed while it wrote the id.
         String stored = Files.exists(file) ? Files.readString(file) : "";
         if (stored.isEmpty()) {
-            FileSinkLock.write(file, id.getBytes(StandardCharsets.UTF_8));
+            FileSinkLock.write(file, id.getBytes(StandardCharsets.UTF_8), StandardOpenOption.TRUNCATE_EXISTING);
         } else if (!stored.equals(id)) {
             throw new IOException("topic " + topic + " was deleted and created again after " + connector
                     + " had begun to write it to " + directory + ", so file names would repeat; use another directory,"
@@ -101,12 +111,12 @@ final class FileSinkWriter implements Sink {
 
     /** Returns the offsets after each finished file of a partition. Deletes incomplete files. */
     private static List<Long> found(FileSink sink, TopicPartition partition) throws IOException {
-        Pattern name = Pattern.compile(Pattern.quote(partition + "-") + "\\d{20}-(\\d{20})\\.[^.]+(\\.tmp)?");
+        Pattern name = Pattern.compile(Pattern.quote(partition + "-") + "\\d{20}(?:-(\\d{20})\\.[^.]+|\\.tmp)");
         List<Long> next = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(sink.directory())) {
             for (Path file : files) {
                 Matcher matcher = name.matcher(file.getFileName().toString());
-                if (matcher.matches() && matcher.group(2) != null) {
+                if (matcher.matches() && matcher.group(1) == null) {
                     Files.deleteIfExists(file);
                 } else if (matcher.matches()) {
                     next.add(Long.parseLong(matcher.group(1)) + 1);
@@ -145,49 +155,56 @@ final class FileSinkWriter implements Sink {
         if (contents.isEmpty()) {
             return;
         }
-        List<Entry> entries = new ArrayList<>();
-        contents.keySet().forEach(partition -> {
-            long next = nextOffsets.getOrDefault(partition, 0L);
-            String name = String.format(
-                    "%s-%020d-%020d.%s", partition, first.getOrDefault(partition, 0L), next - 1, sink.extension());
-            entries.add(new Entry(partition, next, name));
-        });
         try {
-            writeTemporary(entries, contents);
-            lock.store(withUncommitted(entries));
-            for (Entry entry : entries) {
-                rename(sink, entry);
+            for (var content : contents.entrySet()) {
+                TopicPartition partition = content.getKey();
+                Entry before = open.add(partition)
+                        ? new Entry(partition, first.getOrDefault(partition, 0L), 0, 0, sink.extension())
+                        : Objects.requireNonNull(lastFiles.get(partition));
+                append(before, content.getValue().toByteArray());
+                lastFiles.put(
+                        partition, before.plus(content.getValue().size(), nextOffsets.getOrDefault(partition, 0L)));
             }
-            try (FileChannel directory = FileChannel.open(sink.directory(), StandardOpenOption.READ)) {
-                // Forcing the directory makes the new names durable.
-                directory.force(true);
-            }
-            uncommitted = List.of();
+            lock.store(lastFiles.values());
+            forceNames(sink.directory());
+            finishIf(entry -> entry.bytes() >= sink.rollBytes());
         } catch (IOException e) {
-            // The disk may be full, for example. The sink is then opened again, and reports which offsets it has
-            // written.
-            throw new RetriableFailure("cannot write to " + sink.directory() + ": " + e.getMessage(), e);
+            throw retriable(e);
         }
     }
 
-    private List<Entry> withUncommitted(List<Entry> entries) {
-        List<Entry> all = new ArrayList<>(entries);
-        for (Entry earlier : uncommitted) {
-            if (entries.stream().noneMatch(entry -> entry.partition().equals(earlier.partition()))) {
-                all.add(earlier);
+    private void append(Entry entry, byte[] lines) throws IOException {
+        Path file = sink.directory().resolve(entry.openName());
+        if (entry.bytes() > 0 && Files.size(file) != entry.bytes()) {
+            throw new IOException("another program has changed " + file);
+        }
+        FileSinkLock.write(file, lines, StandardOpenOption.APPEND);
+    }
+
+    @Override
+    public boolean complete(long nowMs, boolean isForced) throws IOException {
+        try {
+            finishIf(entry ->
+                    isForced || nowMs - openSinceMs.computeIfAbsent(entry.partition(), any -> nowMs) >= sink.rollMs());
+        } catch (IOException e) {
+            throw retriable(e);
+        }
+        return open.isEmpty();
+    }
+
+    private void finishIf(Predicate<Entry> isDue) throws IOException {
+        for (Entry entry : lastFiles.values()) {
+            if (open.contains(entry.partition()) && isDue.test(entry)) {
+                finish(sink.directory(), entry);
+                open.remove(entry.partition());
+                openSinceMs.remove(entry.partition());
             }
         }
-        return all;
     }
 
-    private void writeTemporary(List<Entry> entries, Map<TopicPartition, ByteArrayOutputStream> contents)
-            throws IOException {
-        for (Entry entry : entries) {
-            ByteArrayOutputStream content = contents.get(entry.partition());
-            FileSinkLock.write(
-                    sink.directory().resolve(entry.fileName() + TEMPORARY),
-                    content == null ? new byte[0] : content.toByteArray());
-        }
+    /** The disk may be full, for example. The sink is then opened again, and reports which offsets it has written. */
+    private RetriableFailure retriable(IOException failure) {
+        return new RetriableFailure("cannot write to " + sink.directory() + ": " + failure.getMessage(), failure);
     }
 
     private static void check(List<SinkRecord> records) throws RejectedRecords {
@@ -212,6 +229,11 @@ final class FileSinkWriter implements Sink {
 
     @Override
     public void close() throws IOException {
-        lock.close();
+        // After a failed write, only the disk knows which sizes are valid.
+        try (lock) {
+            for (Entry entry : lock.stored()) {
+                finish(sink.directory(), entry);
+            }
+        }
     }
 }

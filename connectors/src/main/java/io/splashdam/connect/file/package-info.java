@@ -4,7 +4,7 @@
  * <pre>
  *   FileTail ─► TailSource ── LogScan: which files are next ── LogIdentity: which file is which ──┐
  *   DirectoryWatch ─► DirectorySource ── Inbox: which files are complete ───────────────────────────┴─► RecordReader ─► records
- *   FileSink ─► FileSinkWriter: temporary file, force, rename
+ *   FileSink ─► FileSinkWriter: append to an open file, force, rename
  * </pre>
  *
  * Everything that is open belongs to the thread of its task.

@@ -77,6 +77,10 @@ final class ConnectorProperties {
         return NumericSetting.int32(prefix + key, optional(key), byDefault);
     }
 
+    long bytes(String key, long byDefault) {
+        return NumericSetting.bytes(prefix + key, optional(key), byDefault);
+    }
+
     /** Logs a warning if a setting is given although the condition for its effect is not met. */
     void warnUnless(boolean isMet, String key, String condition) {
         if (!isMet && givenKeys.contains(key)) {

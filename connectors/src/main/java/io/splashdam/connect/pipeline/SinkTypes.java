@@ -26,7 +26,9 @@ final class SinkTypes {
             case "file" ->
                 new FileSink(
                         Path.of(connectorProperties.required("directory")),
-                        connectorProperties.text("extension", "txt"));
+                        connectorProperties.text("extension", "txt"),
+                        connectorProperties.bytes("roll.bytes", FileSink.ROLL_BYTES),
+                        connectorProperties.number("roll.ms", FileSink.ROLL_MS));
             case "jdbc" ->
                 new JdbcSink(
                         SourceTypes.database(connectorProperties),

@@ -60,6 +60,8 @@ final class SinkTask extends ConnectorTask {
     private long nextCheckMs;
     private long pendingBytes;
     private long firstPendingMs;
+    private volatile boolean isComplete = true;
+    private volatile boolean isCompletionRequested;
 
     SinkTask(
             String applicationId,
@@ -89,9 +91,17 @@ final class SinkTask extends ConnectorTask {
         return new Ends(system, topics, group, "");
     }
 
-    /** Returns true if all records that the topics contain now have been written. Called by any thread. */
+    /**
+     * Returns true if all records that the topics contain now have been written. If only {@link Sink#complete} is missing,
+     * it is requested. Called by any thread.
+     */
     boolean isWritten() {
-        return new EndOffsetCheck(group, topics, logClient).isCommitted();
+        if (!new EndOffsetCheck(group, topics, logClient).isCommitted()) {
+            return false;
+        }
+        boolean isDone = isComplete;
+        isCompletionRequested = !isDone;
+        return isDone;
     }
 
     /** Returns {@link InputLags#measure}, which is empty until the sink has been opened. Called by any thread. */
@@ -188,6 +198,10 @@ final class SinkTask extends ConnectorTask {
         if (!nextOffsets.isEmpty() && shouldRun() && isDue()) {
             flush();
         }
+        isComplete = open(sink).complete(clock.millis(), isCompletionRequested);
+        if (isComplete) {
+            isCompletionRequested = false;
+        }
         if (nextOffsets.isEmpty() && clock.millis() >= nextCheckMs) {
             openAgainIfGrown();
         }
@@ -256,6 +270,7 @@ final class SinkTask extends ConnectorTask {
         if (to.storesPositions()) {
             open(progress).announce(next, commit);
         }
+        isComplete = false;
         boolean isWritten = false;
         while (!isWritten) {
             try {
@@ -344,5 +359,6 @@ final class SinkTask extends ConnectorTask {
                 closing.abort();
             }
         }
+        isComplete = true;
     }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,11 +25,18 @@ class FileSinkTest {
     private static final String FIRST_FILE = "orders-0-00000000000000000007-00000000000000000009.txt";
     private static final String SECOND_FILE = "orders-1-00000000000000000003-00000000000000000003.txt";
 
+    private static final String FIRST_OPEN = "orders-0-00000000000000000007.tmp";
+    private static final String SECOND_OPEN = "orders-1-00000000000000000003.tmp";
+
     @TempDir
     Path directory;
 
     private Sink open() throws IOException {
-        return FileSink.into(directory).open(new Context("app-out", List.of(FIRST, SECOND), Map.of(), Map.of()));
+        return open(FileSink.into(directory));
+    }
+
+    private static Sink open(FileSink sink) throws IOException {
+        return sink.open(new Context("app-out", List.of(FIRST, SECOND), Map.of(), Map.of()));
     }
 
     private static void write(Sink sink) throws Exception {
@@ -60,14 +68,55 @@ class FileSinkTest {
     void aWriteMakesAFilePerPartition() throws Exception {
         try (Sink sink = open()) {
             write(sink);
+            assertThat(sink.complete(0, true)).isTrue();
             assertThatBothAreWritten();
+        }
+    }
+
+    @Test
+    void writesShareAFileUntilItIsOldEnough() throws Exception {
+        try (Sink sink = open()) {
+            sink.write(List.of(record(FIRST, 7, "a")), Map.of(FIRST, 8L));
+            sink.complete(1_000, false);
+            sink.write(List.of(record(FIRST, 8, "b"), record(SECOND, 3, "c")), Map.of(FIRST, 10L, SECOND, 4L));
+            sink.complete(60_999, false);
+            assertThat(files()).containsExactly(FIRST_OPEN, SECOND_OPEN);
+
+            assertThat(sink.complete(61_000, false)).isFalse();
+            assertThat(files()).containsExactly(FIRST_FILE, SECOND_OPEN);
+        }
+        assertThatBothAreWritten();
+    }
+
+    @Test
+    void aFileEndsWithTheWriteThatFillsIt() throws Exception {
+        try (Sink sink = open(FileSink.into(directory).withRollBytes(3))) {
+            write(sink);
+            sink.write(List.of(record(FIRST, 10, "d")), Map.of(FIRST, 11L));
+
+            assertThat(files()).containsExactly(FIRST_FILE, "orders-0-00000000000000000010.tmp", SECOND_OPEN);
+        }
+    }
+
+    @Test
+    void aFailedWriteIsRemovedFromTheOpenFile() throws Exception {
+        try (Sink sink = open()) {
+            sink.write(List.of(record(FIRST, 7, "a"), record(FIRST, 8, "b")), Map.of(FIRST, 10L));
+            Files.createDirectory(directory.resolve(SECOND_OPEN));
+            assertThatThrownBy(() -> sink.write(
+                            List.of(record(FIRST, 10, "d"), record(SECOND, 3, "c")), Map.of(FIRST, 11L, SECOND, 4L)))
+                    .isInstanceOf(RetriableFailure.class);
+        }
+        try (Sink sink = open()) {
+            assertThat(sink.positions()).isEqualTo(Map.of(FIRST, 10L));
+            assertThat(directory.resolve(FIRST_FILE)).hasContent("a\nb\n");
         }
     }
 
     @Test
     void aFailedWriteLeavesNoFileAndIsTriedAgain() throws Exception {
         // This simulates a full disk: the file of the second partition cannot be created.
-        Path obstacle = Files.createDirectory(directory.resolve(SECOND_FILE + ".tmp"));
+        Path obstacle = Files.createDirectory(directory.resolve(SECOND_OPEN));
         try (Sink sink = open()) {
             Files.createDirectories(obstacle);
             assertThatThrownBy(() -> write(sink))
@@ -78,8 +127,8 @@ class FileSinkTest {
         try (Sink sink = open()) {
             assertThat(sink.positions()).isEmpty();
             write(sink);
-            assertThatBothAreWritten();
         }
+        assertThatBothAreWritten();
     }
 
     @Test
@@ -87,7 +136,8 @@ class FileSinkTest {
         try (Sink sink = open()) {
             write(sink);
         }
-        Files.move(directory.resolve(SECOND_FILE), directory.resolve(SECOND_FILE + ".tmp"));
+        Files.move(directory.resolve(SECOND_FILE), directory.resolve(SECOND_OPEN));
+        Files.writeString(directory.resolve(SECOND_OPEN), "half a li", StandardOpenOption.APPEND);
         for (int i = 0; i < 2; i++) {
             try (Sink sink = open()) {
                 assertThat(sink.positions()).isEqualTo(Map.of(FIRST, 10L, SECOND, 4L));
@@ -125,7 +175,7 @@ class FileSinkTest {
 
     @Test
     void halfWrittenFilesAreRemoved() throws Exception {
-        Files.writeString(directory.resolve(FIRST_FILE + ".tmp"), "a");
+        Files.writeString(directory.resolve(FIRST_OPEN), "a");
         try (Sink sink = open()) {
             assertThat(sink.positions()).isEmpty();
             assertThat(files()).isEmpty();

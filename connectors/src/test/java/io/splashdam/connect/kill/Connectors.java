@@ -37,6 +37,11 @@ final class Connectors {
 
     private Connectors() {}
 
+    /** Returns a sink whose files get several commits, and end by size as well as by time. */
+    static FileSink files(Path directory) {
+        return FileSink.into(directory).withRollBytes(2_000).withRollMs(300);
+    }
+
     public static void main(String[] args) throws InterruptedException {
         Splashdam splashdam = Splashdam.open(Path.of(args[0], "data"));
         start(splashdam, Path.of(args[0]), args[1], args[2], args[3]);
@@ -63,7 +68,7 @@ final class Connectors {
         DirectoryWatch tables = DirectoryWatch.of(temp.resolve("tables")).withSettleMs(0);
         runner.source("tables", "tables", tables.as(CsvLines.of(null)), SETTINGS);
         for (String topic : List.of("lines", "files", "tables")) {
-            runner.sink(topic + "-out", List.of(topic), FileSink.into(temp.resolve("out-" + topic)), SETTINGS);
+            runner.sink(topic + "-out", List.of(topic), files(temp.resolve("out-" + topic)), SETTINGS);
         }
         URI server = URI.create(receiver);
         HttpSink bulk = HttpSink.bulk(server, "killed").withTimeoutMs(500);
@@ -73,7 +78,7 @@ final class Connectors {
         splashdam.client().createTopicIfAbsent("orders", 3, Map.of());
         TopicSource there = new TopicSource(() -> KafkaCluster.at(cluster, CLIENT), "orders");
         runner.source("mirror", "orders", there, SETTINGS);
-        runner.sink("orders-out", List.of("orders"), FileSink.into(temp.resolve("out-orders")), SETTINGS);
+        runner.sink("orders-out", List.of("orders"), files(temp.resolve("out-orders")), SETTINGS);
         if (!url.equals("-")) {
             Database database = Database.at(url, "splashdam", "");
             runner.source("rows", "rows", JdbcSource.of(database, "source_rows", "id"), SETTINGS);
@@ -82,8 +87,8 @@ final class Connectors {
                     "changed",
                     JdbcSource.of(database, "source_rows", "id").withTimestamp("changed", Duration.ZERO),
                     SETTINGS);
-            runner.sink("rows-out", List.of("rows"), FileSink.into(temp.resolve("out-rows")), SETTINGS);
-            runner.sink("changed-out", List.of("changed"), FileSink.into(temp.resolve("out-changed")), SETTINGS);
+            runner.sink("rows-out", List.of("rows"), files(temp.resolve("out-rows")), SETTINGS);
+            runner.sink("changed-out", List.of("changed"), files(temp.resolve("out-changed")), SETTINGS);
             runner.sink("table", List.of("lines"), JdbcSink.into(database, "sink_rows", List.of("n")), SETTINGS);
             runner.sink(
                     "upserts",

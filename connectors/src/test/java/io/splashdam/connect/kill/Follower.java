@@ -1,7 +1,6 @@
 package io.splashdam.connect.kill;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
@@ -29,7 +28,7 @@ final class Follower {
             runner.sink(
                     topic + "-out",
                     List.of(topic),
-                    FileSink.into(directory.resolve("out").resolve(topic)),
+                    Connectors.files(directory.resolve("out").resolve(topic)),
                     Connectors.SETTINGS);
         }
         System.out.println("running");

@@ -47,7 +47,9 @@ class PipelineIT {
         builder.stream(Sources.of("lines", lines, QUICK), Consumed.with(TEXT, TEXT))
                 .filter((key, line) -> line.contains("error"))
                 .mapValues(line -> line.toUpperCase(java.util.Locale.ROOT))
-                .to(Sinks.of("errors", FileSink.into(temp.resolve("out")), QUICK), Produced.with(TEXT, TEXT));
+                .to(
+                        Sinks.of("errors", FileSink.into(temp.resolve("out")).withRollMs(50), QUICK),
+                        Produced.with(TEXT, TEXT));
         return builder.build();
     }
 

@@ -98,7 +98,7 @@ class ConnectRunnerIT {
             expected.addAll(more);
             try (ConnectRunner runner = new ConnectRunner("copy", logClient)) {
                 runner.source("in", "lines", FileTail.of(input), settings("commit.max.bytes", "2000"));
-                runner.sink("out", List.of("lines"), FileSink.into(output), settings());
+                runner.sink("out", List.of("lines"), FileSink.into(output).withRollMs(50), settings());
                 await().atMost(SOON)
                         .untilAsserted(() -> assertThat(lines(output)).hasSize(expected.size()));
                 assertThat(runner.status("in").state()).isEqualTo(ConnectorState.RUNNING);
@@ -117,7 +117,7 @@ class ConnectRunnerIT {
         try (ConnectRunner runner = new ConnectRunner("copy", Embedded.on(splashdam));
                 Admin admin = Admin.create(clients);
                 var producer = new KafkaProducer<>(clients, new StringSerializer(), new StringSerializer())) {
-            runner.sink("out", List.of("lines"), FileSink.into(output), settings());
+            runner.sink("out", List.of("lines"), FileSink.into(output).withRollMs(50), settings());
             awaitState(runner, "out", ConnectorState.RUNNING);
             producer.send(new ProducerRecord<>("lines", 0, null, "old"));
 
@@ -363,8 +363,8 @@ class ConnectRunnerIT {
                 }
                 runner.sink("out", List.of("lines"), FileSink.into(output), settings());
                 await().atMost(SOON).until(runner::isWritten);
+                assertThat(lines(output)).containsExactly("one");
             }
-            assertThat(lines(output)).containsExactly("one");
         }
     }
 
