@@ -3,23 +3,25 @@ import uPlot from '../vendor/uplot.js'
 import { html, useLayoutEffect, useRef, useState, useWidth } from './ui.js'
 import { second } from './format.js'
 
-/** An area chart that begins at 0. It shows the value under the pointer. Children are drawn on top of it. */
+/** An area chart that begins at 0, and ends at `max` or its highest value. It shows the value under the pointer. Children are drawn on top of it. */
 export function Chart({ points: { timesMs, values }, format, height = 44, max, children }) {
   const [frame, width] = useWidth()
   const holder = useRef(), plot = useRef()
   const [index, setIndex] = useState(null)
+  const top = max ?? Math.max(0, ...values)
   useLayoutEffect(() => {
     const style = getComputedStyle(holder.current)
     plot.current = new uPlot({
       width, height, padding: [2, 0, 1, 0], legend: { show: false }, axes: [{ show: false }, { show: false }],
       cursor: { y: false, drag: { x: false } }, hooks: { setCursor: [chart => setIndex(chart.cursor.idx)] },
-      scales: { x: { time: false }, y: { range: (chart, lowest, highest) => [0, max ?? (highest * 1.1 || 1)] } },
+      scales: { x: { time: false }, y: { range: (chart, lowest, highest) => [0, max ?? (highest || 1)] } },
       series: [{}, { stroke: () => style.stroke, fill: () => style.fill, width: 1.5, points: { show: false } }]
     }, [[], []], holder.current)
     return () => plot.current.destroy()
   }, [width])
   useLayoutEffect(() => plot.current.setData([timesMs, values]))
   return html`<div class="chart" ref=${frame}>
+    <div class="scale">${top > 0 && format(top)}</div>
     <div class="area"><div ref=${holder} aria-hidden="true"></div>${children}</div>
     <div class="axis">
       <span>${second(timesMs[0])}</span>

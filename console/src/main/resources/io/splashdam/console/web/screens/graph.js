@@ -19,7 +19,9 @@ export function Graph({ cards: unplaced, links, omittedCards, tasks, chosen, tog
   }, [chosen, available])
   return html`<div class="canvas" ref=${frame}>
     <div class="map" style=${{ ...rectangle(0, 0, width, height), zoom: Math.max(MIN_ZOOM, Math.min(1, (available - 1) / width)) }}>
-      ${parts(cards).map(({ id, area, canCollapse }) => html`<div class="part" style=${area}>
+      ${parts(cards, links).map(({ id, areas: [first, ...others], canCollapse }) => html`
+      ${others.map(area => html`<div class="part" style=${area}></div>`)}
+      <div class="part" style=${first}>
         <button disabled=${!canCollapse} onClick=${() => toggle(id)}>
           ${tasks[id] ? count(tasks[id], 'task') : `sub-topology ${id}`}${canCollapse && ' · collapse'}
         </button>
@@ -60,16 +62,21 @@ function wrap(cards, links, available) {
 
 const rectangle = (x, y, width, height) => ({ left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` })
 
-/** Returns the area around the operators of each sub-topology. Where it would cover another one, only its first card has an area. */
-function parts(cards) {
+/**
+ * Returns the area around the operators of each sub-topology. Where one rectangle would cover another card, the area consists of
+ * rectangles around single operators and linked pairs.
+ */
+function parts(cards, links) {
   const operators = cards.filter(card => card.subTopology >= 0)
   const bounds = some => ['x', 'y'].flatMap(axis => [Math.min, Math.max].map(pick => pick(...some.map(card => card.at[axis]))))
-  const covers = ([x0, x1, y0, y1], { x, y }) => x >= x0 && x <= x1 && y > y0 - HEIGHT - 36 && y < y1 + HEIGHT + 36
+  const covers = ([x0, x1, y0, y1], { x, y }) => x >= x0 && x <= x1 && y > y0 - HEIGHT - 30 && y < y1 + HEIGHT + 10
+  const area = ([x0, x1, y0, y1]) => rectangle(x0 - WIDTH / 2 - 10, y0 - HEIGHT / 2 - 30, x1 - x0 + WIDTH + 20, y1 - y0 + HEIGHT + 40)
   return [...Map.groupBy(operators, card => `${card.subTopology} ${card.at.rowTop}`).values()].map(own => {
-    const id = own[0].subTopology, whole = bounds(own), others = operators.filter(card => card.subTopology !== id)
-    const [x0, x1, y0, y1] = others.some(card => covers(whole, card.at)) ? bounds(own.slice(0, 1)) : whole
-    const area = rectangle(x0 - WIDTH / 2 - 10, y0 - HEIGHT / 2 - 30, x1 - x0 + WIDTH + 20, y1 - y0 + HEIGHT + 40)
-    return { id, area, canCollapse: operators.length - others.length > 1 }
+    const id = own[0].subTopology, others = cards.filter(card => card.subTopology !== id)
+    const isFree = some => !others.some(card => covers(some, card.at))
+    const pairs = () => links.map(link => own.filter(card => card.id === link.from || card.id === link.to)).filter(pair => pair.length > 1)
+    const areas = isFree(bounds(own)) ? [bounds(own)] : [...own.map(card => bounds([card])), ...pairs().map(bounds).filter(isFree)]
+    return { id, areas: areas.map(area), canCollapse: cards.length - others.length > 1 }
   })
 }
 

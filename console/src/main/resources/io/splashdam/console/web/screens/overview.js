@@ -8,6 +8,7 @@ import { Listing, listParams } from '../lib/table.js'
 import { curve, Figure, pace } from '../lib/chart.js'
 
 const FIRST_FINDINGS = 5
+const WIDE_COLUMN = 230, NARROW_COLUMN = 104, LETTER = 8.2, LINE = 16
 const HEADLINES = ['Nothing needs', 'One thing needs', 'Two things need', 'Three things need']
 const HEADS = { producer: 'Producers', topic: 'Topics', application: 'Streams applications', consumer: 'Consumers', connector: 'Connectors' }
 
@@ -50,19 +51,22 @@ function Attention({ findings, findingCount, counts, showsAll }) {
 function River({ boxes, links, height, omittedLinks }) {
   const [frame, available] = useWidth()
   const columns = [...new Set(boxes.map(box => box.at.x))].sort((a, b) => a - b)
-  const step = Math.max(230, (available - 230) / Math.max(1, columns.length - 1))
-  const stretch = Math.max(0.55, Math.min(1.4, 300 / height))
-  const place = ({ x, y }) => ({ x: columns.indexOf(x) * step, y: 46 + y * stretch })
-  const { bars, ribbons } = arrange(boxes, links, place, Math.min(66, 84 * stretch - 30))
+  const labelWidth = Math.max(NARROW_COLUMN, Math.min(WIDE_COLUMN, Math.floor(available / columns.length)))
+  const step = Math.max(labelWidth, Math.floor((available - labelWidth) / Math.max(1, columns.length - 1)))
+  // In a narrow column, the rate gets a line of its own.
+  const secondLine = labelWidth < WIDE_COLUMN ? LINE : 0, letters = Math.floor((labelWidth - 8) / LETTER)
+  const stretch = Math.max(0.55 + secondLine / 84, Math.min(1.4, 300 / height))
+  const place = ({ x, y }) => ({ x: columns.indexOf(x) * step, y: 46 + secondLine + y * stretch })
+  const { bars, ribbons } = arrange(boxes, links, place, Math.min(66, 84 * stretch - 30 - secondLine))
   return html`<section class="wide" ref=${frame} aria-label="Flow of messages" tabindex="0">
-    ${boxes.length ? html`<svg class="river" width=${(columns.length - 1) * step + 230} height=${50 + height * stretch}>
+    ${boxes.length ? html`<svg class="river" width=${(columns.length - 1) * step + labelWidth} height=${50 + secondLine + height * stretch}>
       ${ribbons.map(({ key, way, wide, tone, perSecond }) => html`<g key=${key} class=${tone}>
         <path class="bed" d=${way} stroke-width=${wide}/>
         ${perSecond > 0 && html`<path class="drops" d=${way} style=${pace(perSecond)}/>`}
       </g>`)}
-      ${bars.map(bar => html`<${Bar} key=${bar.id} ...${bar}/>`)}
+      ${bars.map(bar => html`<${Bar} key=${bar.id} ...${bar} secondLine=${secondLine} letters=${letters}/>`)}
       ${columns.map((x, i) => html`<text class="head" x=${i * step} y="11">
-        ${[...new Set(boxes.filter(box => box.at.x === x).map(box => HEADS[box.kind]))].join(', ')}
+        ${shorten([...new Set(boxes.filter(box => box.at.x === x).map(box => HEADS[box.kind]))].join(', '), Math.floor(step / 6))}
       </text>`)}
     </svg>` : html`<p class="empty">No messages are flowing. Producers, applications and consumers appear here when they start.</p>`}
     ${omittedLinks > 0 && html`<p class="note">${count(omittedLinks, 'further connection')} with similar or lower rates are not drawn.</p>`}
@@ -93,14 +97,14 @@ function arrange(boxes, links, place, tallest) {
   return { bars, ribbons }
 }
 
-function Bar({ subject: { name, link }, x, y, tall, perSecond, lagMs, tone }) {
+function Bar({ subject: { name, link }, x, y, tall, perSecond, lagMs, tone, secondLine, letters }) {
   const note = lagMs >= 1000 ? `${duration(lagMs)} lag` : tone && 'needs attention'
   const content = html`<g class=${tone}>
     <title>${name}</title>
     <rect x=${x} y=${y - tall / 2} width="5" height=${tall} rx="1.5"/>
-    <text x=${x} y=${y - tall / 2 - 8}>
-      ${shorten(name, note ? 14 : 22)}
-      <tspan dx="7">${rate(perSecond)}</tspan><tspan dx="7" class="toned">${note}</tspan>
+    <text x=${x} y=${y - tall / 2 - 8 - secondLine}>
+      ${shorten(name, secondLine ? letters : note ? 14 : 22)}
+      <tspan ...${secondLine ? { x, dy: secondLine } : { dx: 7 }}>${rate(perSecond)}</tspan><tspan dx="7" class="toned">${note}</tspan>
     </text>
   </g>`
   return link ? html`<a href=${href(link)}>${content}</a>` : content
