@@ -202,8 +202,12 @@ public final class RocksBackend implements StateBackend {
                     + " lose its rows. Set topology.optimization to all or reuse.ktable.source.topics again, or reset"
                     + " the application with `splashdam reset`");
         }
-        if (compatibility == StoreFormat.Compatibility.INCOMPATIBLE
-                || (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED && !spec.isLogged())) {
+        if (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED && !spec.isLogged()) {
+            throw new StateException("Store " + spec.name() + " in " + directory + " has another retention or layout"
+                    + " than in the topology, and no changelog from which it could be built again."
+                    + " Use another name, or reset the application with `splashdam reset`");
+        }
+        if (compatibility == StoreFormat.Compatibility.INCOMPATIBLE) {
             throw new StateException("Store " + spec.name() + " in " + directory + " was " + stored.describe()
                     + ", but the topology now has " + expected.describe()
                     + " with this name. Use another name, or reset the application with `splashdam reset`");
