@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -97,6 +98,33 @@ class GrowingTopicsIT {
         values.forEach(value -> rig.lines.writeByKey("in", value, value, Long.parseLong(value)));
 
         Rig.eventually(() -> assertThat(rig.lines.values("out")).isEqualTo(values));
+    }
+
+    /** The first run fails behind the repartitioning, so that its topic has unread rows when the input grows. */
+    @ParameterizedTest
+    @CsvSource({"MEMBER, packed, time", "EMBEDDED, topic, arrival"})
+    void aStatelessRepartitioningOutlivesNewPartitions(Mode mode, String exchange, String order) throws Exception {
+        AtomicBoolean isOpen = new AtomicBoolean();
+        Consumer<StreamsBuilder> topology = builder -> builder.<String, String>stream("in")
+                .repartition(Repartitioned.as("spread"))
+                .peek((key, value) -> assertThat(isOpen).isTrue())
+                .to("out");
+        Object[] settings = {"metadata.max.age.ms", 50, "exchange", exchange, "processing.order", order};
+        List<String> values = IntStream.range(0, 90).mapToObj(String::valueOf).toList();
+        Consumer<String> write = value -> rig.lines.writeByKey("in", "k", value, Long.parseLong(value));
+        values.subList(0, 30).forEach(write);
+        Rig.failureOf(rig.start(mode, topology, settings));
+
+        isOpen.set(true);
+        rig.grow("in", 2);
+        values.subList(30, 60).forEach(write);
+        KafkaStreams app = rig.start(mode, topology, settings);
+        Rig.catchUp(app);
+        rig.grow("in", 3);
+        values.subList(60, 90).forEach(write);
+        Rig.catchUp(app);
+
+        assertThat(rig.lines.values("out")).isEqualTo(values);
     }
 
     @ParameterizedTest

@@ -200,7 +200,7 @@ final class TopicWatch implements AutoCloseable {
     private Plan plan(ProcessorTopology topology, Map<String, Integer> sourcePartitions) {
         Map<String, Integer> partitions = new HashMap<>(sourcePartitions);
         ToIntFunction<String> count = topic -> partitions.computeIfAbsent(topic, logClient::partitionCount);
-        TaskPlan tasks = TaskPlan.of(topology, count, exchange)
+        TaskPlan tasks = TaskPlan.ofApplication(config.applicationId(), topology, count, exchange)
                 .withAddedPartitions(added(sourcePartitions))
                 .withOrder(order(topology), count);
         ChangeCheck.expectOrder(config, tasks.order());

@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;
@@ -60,7 +61,12 @@ public record TaskPlan(
             Map<Integer, Integer> tasks = plans.computeIfAbsent(
                     part.application(),
                     each -> each.taskCounts().isEmpty()
-                            ? of(each.topology(), partitionCount).partitions
+                            ? ofApplication(
+                                            each.id(),
+                                            each.topology(),
+                                            partitionCount,
+                                            each.isLocal() ? Exchange.LOCAL : Exchange.PACKED)
+                                    .partitions
                             : each.taskCounts());
             counts.put(part, tasks.getOrDefault(part.subTopology().id(), 0));
         }
@@ -100,6 +106,37 @@ public record TaskPlan(
 
     /** Creates the plan for an exchange. With repartition topics, every sub-topology is a group of its own. */
     public static TaskPlan of(ProcessorTopology topology, ToIntFunction<String> partitionCount, Exchange exchange) {
+        return of(topology, partitionCount, exchange, topic -> -1);
+    }
+
+    /**
+     * Creates the plan of an application that may have run before. If an input has grown, a repartition topic without state
+     * by key behind it keeps its partitions. More partitions would let the records of a key overtake its unread ones.
+     */
+    public static TaskPlan ofApplication(
+            String applicationId, ProcessorTopology topology, ToIntFunction<String> partitionCount, Exchange exchange) {
+        return of(
+                topology,
+                partitionCount,
+                exchange,
+                topic -> exchange.hasTopics() && !Profile.isKafkaStreams() && hasStatelessReader(topology, topic)
+                        ? partitionCount.applyAsInt(Exchange.physical(applicationId, topic))
+                        : -1);
+    }
+
+    private static boolean hasStatelessReader(ProcessorTopology topology, String topic) {
+        return topology.subTopologies().stream()
+                .filter(part -> part.sources().stream()
+                        .anyMatch(source -> source.topics().contains(topic)))
+                .allMatch(part -> part.storesByKey().isEmpty());
+    }
+
+    /** @param kept returns the number of partitions that a repartition topic keeps, or -1 */
+    private static TaskPlan of(
+            ProcessorTopology topology,
+            ToIntFunction<String> partitionCount,
+            Exchange exchange,
+            ToIntFunction<String> kept) {
         List<SubTopology> ordered = ordered(topology);
         Map<Integer, Integer> partitions = new HashMap<>();
         Map<String, Integer> repartitionPartitionCounts = new HashMap<>();
@@ -121,7 +158,9 @@ public record TaskPlan(
                 if (topology.isRepartition(sink.topic())) {
                     Integer required = copartitioning.required(sink.topic());
                     int wanted = required != null ? required : readBefore(topology, sink.topic(), partitions, tasks);
-                    repartitionPartitionCounts.merge(sink.topic(), wanted, Math::max);
+                    int present = required != null ? -1 : kept.applyAsInt(sink.topic());
+                    repartitionPartitionCounts.merge(
+                            sink.topic(), present > 0 ? Math.min(present, wanted) : wanted, Math::max);
                 }
             }
         }
