@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchBuilder;
@@ -43,6 +44,16 @@ final class Lines {
 
     void writeByKey(String topic, String key, String value, long timestampMs) {
         byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+        write(
+                new TopicPartition(
+                        topic, PartitionHash.partition(bytes, 0, bytes.length, client.partitionCount(topic))),
+                key,
+                value,
+                timestampMs);
+    }
+
+    void write(TopicPartition to, String key, String value, long timestampMs) {
+        byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
         BatchBuilder builder = new BatchBuilder(1 << 20);
         builder.begin(ByteBuffer.allocate(1024));
         builder.append(
@@ -50,8 +61,7 @@ final class Lines {
                 ByteBuffer.wrap(bytes),
                 ByteBuffer.wrap(value.getBytes(StandardCharsets.UTF_8)),
                 List.of());
-        client.append(
-                topic, PartitionHash.partition(bytes, 0, bytes.length, client.partitionCount(topic)), builder.build());
+        client.append(to.topic(), to.partition(), builder.build());
     }
 
     /** One record for each of the keys {@code key-0}, {@code key-1}, and so on, in partition 0. */

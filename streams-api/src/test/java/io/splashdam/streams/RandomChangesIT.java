@@ -2,19 +2,13 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.state.StateException;
+import io.splashdam.streams.RandomOperator.Kind;
+import io.splashdam.streams.RandomOperator.Option;
 import io.splashdam.streams.engine.runtime.StartFailure;
-import io.splashdam.streams.kstream.Aggregator;
-import io.splashdam.streams.kstream.KGroupedStream;
+import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
-import io.splashdam.streams.kstream.KTable;
-import io.splashdam.streams.kstream.Materialized;
-import io.splashdam.streams.kstream.SessionWindows;
-import io.splashdam.streams.kstream.SlidingWindows;
-import io.splashdam.streams.kstream.TimeWindows;
-import io.splashdam.streams.processor.StateStore;
-import io.splashdam.streams.serde.JsonSerde;
-import io.splashdam.streams.serde.SimpleSerde;
-import java.math.BigInteger;
+import io.splashdam.streams.kstream.Watermarks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,183 +16,257 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.serialization.Serdes;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Changes windows, serdes and the order of stores between two runs. The second start must be refused, or give the
- * results of an uninterrupted run. {@code -Drandom.first=N} sets the first seed.
+ * Changes an option of a {@link RandomOperator}, the time of the sources or the order of the operators between two runs. The
+ * second start must be refused, or give the results of an uninterrupted run of the new topology. {@code -Drandom.first=N} sets
+ * the first seed, and {@code -Drandom.seeds=N} their number.
  */
 class RandomChangesIT {
-    private static final int RECORDS = 60;
-    private static final int KINDS = 5;
-    private static final List<Serde<Long>> SERDES = List.of(
-            Serdes.Long(),
-            JsonSerde.of(Long.class),
-            SimpleSerde.of(
-                    value -> BigInteger.valueOf(value).toByteArray(), bytes -> new BigInteger(bytes).longValue()));
+    private static final int RECORDS = 80;
+    private static final int PARTITIONS = 2;
+    private static final int SEEDS_PER_BROKER = 20;
+
+    /** The options whose change is right in any case, if the stores have names. */
+    private static final Set<Option> HARMLESS =
+            Set.of(Option.FILTER, Option.NO_CACHE, Option.RETENTION, Option.LATE_RECORDS, Option.TTL);
 
     private final Map<String, Integer> outcomes = new TreeMap<>();
+    private Rig rig;
 
     @TempDir
     Path temp;
 
-    /** Describes an aggregation. Its number is also the factor of its sum, so that mixed stores show. */
-    private record Sum(int number, boolean isNamed, int kind, int sizeMs, int graceMs, int serde) {
-        static Sum random(int number, Random random) {
-            return new Sum(
-                    number,
-                    random.nextBoolean(),
-                    random.nextInt(KINDS),
-                    10 + 10 * random.nextInt(3),
-                    5 * random.nextInt(2),
-                    random.nextInt(SERDES.size()));
+    /** @param time stream time, ascending watermarks, watermarks with a bound, or an extractor */
+    private record Version(List<RandomOperator> operators, int time) {}
+
+    private record Result(int operator, String key, String value) {}
+
+    /** @param isByCrc true if the producers partition as librdkafka does */
+    private record Change(long seed, boolean isByCrc, Version before, Version after) {
+        static Change random(long seed) {
+            Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+            boolean isReordered = random.nextInt(12) == 0;
+            List<RandomOperator> operators = new ArrayList<>();
+            for (int count = isReordered ? 2 : 1; operators.size() < count; ) {
+                RandomOperator next = RandomOperator.random(operators.size(), random);
+                // The check cannot tell equal operators without names apart.
+                if (operators.isEmpty()
+                        || next.isNamed()
+                        || next.kind().isAggregation()
+                                != operators.get(0).kind().isAggregation()) {
+                    operators.add(next);
+                }
+            }
+            Version before = new Version(List.copyOf(operators), random.nextBoolean() ? 0 : random.nextInt(4));
+            int time = before.time;
+            if (isReordered) {
+                Collections.reverse(operators);
+            } else if (random.nextInt(8) == 0) {
+                time = (time + 1 + random.nextInt(3)) % 4;
+            } else {
+                operators.set(0, operators.get(0).changed(random));
+            }
+            return new Change(seed, random.nextBoolean(), before, new Version(operators, time));
         }
 
-        Sum changed(Random random) {
-            Sum other = random(number, random);
-            int what = random.nextInt(4);
-            return new Sum(
-                    number,
-                    isNamed,
-                    what == 0 ? other.kind : kind,
-                    what == 1 ? other.sizeMs : sizeMs,
-                    what == 2 ? other.graceMs : graceMs,
-                    what == 3 ? other.serde : serde);
+        /** The responses of a foreign-key join keep their order only in memory. */
+        String exchange() {
+            boolean hasResponses =
+                    before.operators.stream().anyMatch(operator -> operator.kind() == Kind.FOREIGN_KEY_JOIN);
+            return seed % 3 == 0 && !hasResponses ? "packed" : "local";
         }
 
-        List<Integer> definition() {
-            return kind == 0 ? List.of(serde) : List.of(kind, sizeMs, graceMs, serde);
+        boolean isReordered() {
+            return before.operators.size() > 1;
         }
 
-        KTable<?, Long> addTo(KGroupedStream<String, String> grouped) {
-            Aggregator<String, String, Long> add = (key, value, sum) -> sum + (1L + number) * Long.parseLong(value);
-            Duration size = Duration.ofMillis(sizeMs);
-            Duration grace = Duration.ofMillis(graceMs);
-            return switch (kind) {
-                case 0 -> grouped.aggregate(() -> 0L, add, store());
-                case 1 ->
-                    grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace)).aggregate(() -> 0L, add, store());
-                case 2 ->
-                    grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace).advanceBy(Duration.ofMillis(5)))
-                            .aggregate(() -> 0L, add, store());
-                case 3 ->
-                    grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(size, grace))
-                            .aggregate(() -> 0L, add, store());
-                default ->
-                    grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(size.dividedBy(3), grace))
-                            .aggregate(() -> 0L, add, (key, one, other) -> one + other, store());
-            };
+        Set<Option> options() {
+            return Stream.of(Option.values())
+                    .filter(option -> !isReordered()
+                            && before.operators.get(0).get(option)
+                                    != after.operators.get(0).get(option))
+                    .collect(Collectors.toSet());
         }
 
-        private <S extends StateStore> Materialized<String, Long, S> store() {
-            Materialized<String, Long, S> store =
-                    isNamed ? Materialized.as("sum-" + number) : Materialized.with(null, null);
-            return store.withValueSerde(SERDES.get(serde));
+        boolean mustStart() {
+            RandomOperator first = before.operators.get(0);
+            RandomOperator second = after.operators.get(0);
+            boolean hashesAlike = !isByCrc
+                    && first.get(Option.KEYS) == 0
+                    && first.get(Option.PATH) < 3
+                    && second.get(Option.PATH) < 3
+                    && Set.of(Option.PATH, Option.ONE_SIDED_MAP).containsAll(options());
+            return before.operators.stream().allMatch(RandomOperator::hasNamesAndChangelogs)
+                    && (isReordered()
+                            || (first.kind() == second.kind() && (hashesAlike || HARMLESS.containsAll(options()))));
+        }
+
+        /** Returns what both runs must agree on. The first run cannot have emitted what only the new topology emits. */
+        Map<String, String> comparable(List<Result> results) {
+            Map<String, String> last = new TreeMap<>();
+            for (Result result : results) {
+                boolean isOnce = Stream.of(before, after)
+                        .flatMap(version -> version.operators.stream())
+                        .filter(operator -> operator.number() == result.operator)
+                        .allMatch(RandomOperator::emitsOnce);
+                String key = result.operator + " " + result.key;
+                if (isOnce) {
+                    last.merge(key + " " + result.value, "emitted", (one, other) -> one + " again");
+                } else {
+                    last.compute(key, (any, old) -> result.value);
+                }
+            }
+            // A join gives the late record the row of the moment at which it arrives.
+            last.keySet().removeIf(result -> result.contains("new" + RECORDS / 2 + "&"));
+            boolean emitsOtherRows =
+                    options().contains(Option.JOIN) || options().contains(Option.REGROUP);
+            if (emitsOtherRows && after.operators.get(0).get(Option.REGROUP) == 0) {
+                last.entrySet().removeIf(entry -> !entry.toString().contains("new"));
+            }
+            return last;
         }
     }
 
     @Test
     void someSeeds() throws Exception {
-        check(25);
+        check(Integer.getInteger("random.seeds", 30));
     }
 
     @Test
     @Tag("soak")
     void manySeeds() throws Exception {
-        check(1000);
+        check(Integer.getInteger("random.seeds", 2000));
     }
 
     private void check(int seeds) throws Exception {
         long first = Long.getLong("random.first", 0);
-        for (long seed = first; seed < first + seeds; seed++) {
-            try {
-                outcomes.merge(outcome(seed), 1, Integer::sum);
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError(
-                        "Seed " + seed + " fails; repeat it with mvn -Dfast -pl streams-api -am verify"
-                                + " -Dtest=RandomChangesIT -Drandom.first=" + seed,
-                        e);
+        for (long from = first; from < first + seeds; from += SEEDS_PER_BROKER) {
+            try (Rig opened = new Rig(temp)) {
+                rig = opened;
+                for (long seed = from; seed < Math.min(first + seeds, from + SEEDS_PER_BROKER); seed++) {
+                    check(Change.random(seed));
+                }
             }
         }
         System.out.println(outcomes);
-        assertThat(outcomes).containsOnlyKeys("started", "refused", "renamed");
     }
 
-    private String outcome(long seed) throws InterruptedException {
-        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
-        List<Sum> before = new ArrayList<>();
-        for (int count = 2 + random.nextInt(3); before.size() < count; ) {
-            Sum next = Sum.random(before.size(), random);
-            if (before.stream().noneMatch(other -> other.definition().equals(next.definition()))) {
-                before.add(next);
-            }
+    private void check(Change change) throws InterruptedException {
+        try {
+            outcomes.merge(outcome(change), 1, Integer::sum);
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError(
+                    change + " fails; repeat it with mvn -Dfast -pl streams-api -am verify"
+                            + " -Dtest=RandomChangesIT -Drandom.seeds=1 -Drandom.first=" + change.seed,
+                    e);
         }
-        List<Sum> after = new ArrayList<>(before);
-        if (random.nextBoolean()) {
-            Collections.shuffle(after, random);
-        } else {
-            int index = random.nextInt(after.size());
-            after.set(index, after.get(index).changed(random));
-        }
-        Map<String, Long> results = new ConcurrentSkipListMap<>();
-        String outcome = "started";
-        try (Rig rig = new Rig(temp.resolve(seed + "-changed"))) {
-            write(rig, seed, 0, RECORDS / 2);
-            run(rig, before, results, "");
-            run(rig, before, results, "");
-            write(rig, seed, RECORDS / 2, RECORDS);
-            try {
-                run(rig, after, results, "");
-            } catch (StartFailure e) {
-                assertThat(after).isNotEqualTo(before);
-                if (!after.containsAll(before)) {
-                    return "refused";
-                }
-                Matcher proposal =
-                        Pattern.compile("and set state\\.names=(\\S+)").matcher(e.getMessage());
-                assertThat(proposal.find()).as(e.getMessage()).isTrue();
-                run(rig, after, results, proposal.group(1));
-                outcome = "renamed";
-            }
-        }
-        Map<String, Long> expected = new ConcurrentSkipListMap<>();
-        try (Rig rig = new Rig(temp.resolve(seed + "-uninterrupted"))) {
-            write(rig, seed, 0, RECORDS);
-            run(rig, after, expected, "");
-        }
-        assertThat(results).as("%s to %s", before, after).isEqualTo(expected);
-        return outcome;
     }
 
-    /** No record is late, because the grace period of the first run would decide about it. */
-    private static void write(Rig rig, long seed, int from, int to) {
+    private String outcome(Change change) throws InterruptedException {
+        String id = "changed" + change.seed;
+        List<Result> results = new CopyOnWriteArrayList<>();
+        write(change, 0, RECORDS / 2);
+        run(id, change, change.before, results, false);
+        run(id, change, change.before, results, false);
+        write(change, RECORDS / 2, RECORDS);
+        String refusal = refusal(id, change, results, "");
+        assertThat(change.mustStart() ? refusal : "").isEmpty();
+        Matcher proposal = Pattern.compile("and set state\\.names=(\\S+)").matcher(refusal);
+        if (!refusal.isEmpty()
+                && !(proposal.find()
+                        && refusal(id, change, results, proposal.group(1)).isEmpty())) {
+            // A store without a changelog loses its files in another sub-topology.
+            assertThat(change.isReordered() && !refusal.contains("local files"))
+                    .as(refusal)
+                    .isFalse();
+            return "refused";
+        }
+        List<Result> expected = new CopyOnWriteArrayList<>();
+        run("whole" + change.seed, change, change.after, expected, true);
+        assertThat(change.comparable(results)).isEqualTo(change.comparable(expected));
+        return refusal.isEmpty() ? "started" : "renamed";
+    }
+
+    /** Runs the new topology. Returns why it is refused, or an empty text. */
+    private String refusal(String id, Change change, List<Result> results, String names) throws InterruptedException {
+        int before = results.size();
+        try {
+            run(id, change, change.after, results, true, "state.names", names);
+            return "";
+        } catch (StartFailure | StateException e) {
+            assertThat(results).hasSize(before);
+            assertThat(e).hasMessageContaining("splashdam reset");
+            return e.getMessage();
+        }
+    }
+
+    /**
+     * The records are in order, because the grace period of the first run would decide about others. Only the first record of
+     * the second run is late, for any topology. Key k0 ends with the first run, and k5 is missing in the second input.
+     */
+    private void write(Change change, int from, int to) {
+        List<String> topics = List.of("first" + change.seed, "second" + change.seed);
+        topics.forEach(topic -> rig.client.createTopicIfAbsent(topic, PARTITIONS, Map.of()));
         for (int i = from; i < to; i++) {
-            Random random = new Random(seed * RECORDS + i);
-            rig.lines.writeByKey("in", "k" + random.nextInt(3), String.valueOf(random.nextInt(9)), 100 + 3L * i);
+            Random random = new Random(change.seed * RECORDS + i);
+            int side = i % 2;
+            int firstKey = from == 0 ? 0 : 1;
+            String key = "k" + (i < 12 ? i / 2 % (6 - side) : firstKey + random.nextInt(6 - side - firstKey));
+            String value = (from == 0 ? "old" : "new") + i;
+            // Windows begin on both sides of a border between segments.
+            long timeMs = i == RECORDS / 2 ? 599_500 : 599_920 + 2L * i + (i >= RECORDS - 20 ? 10_000 : 0);
+            if (change.isByCrc) {
+                ChangedMeaningIT.writeByCrc(rig, topics.get(side), PARTITIONS, key, value, timeMs);
+            } else {
+                rig.lines.writeByKey(topics.get(side), key, value, timeMs);
+            }
         }
     }
 
-    private static void run(Rig rig, List<Sum> sums, Map<String, Long> results, String names)
+    private void run(
+            String id, Change change, Version version, List<Result> results, boolean endsInput, Object... settings)
             throws InterruptedException {
-        try (KafkaStreams app = rig.start(
-                Rig.Mode.EMBEDDED,
-                builder -> {
-                    KStream<String, String> stream = builder.stream("in");
-                    sums.forEach(sum -> sum.addTo(stream.groupByKey())
-                            .toStream()
-                            .foreach((key, value) -> results.compute(sum.number() + " " + key, (name, old) -> value)));
-                },
-                "state.names",
-                names)) {
-            Rig.catchUp(app);
+        StreamsBuilder builder = new StreamsBuilder();
+        KStream<String, String> first = builder.stream("first" + change.seed, consumed(version.time));
+        KStream<String, String> second = builder.stream("second" + change.seed, consumed(version.time));
+        for (RandomOperator operator : version.operators) {
+            operator.addTo(builder, first, second)
+                    .foreach((key, value) -> results.add(new Result(operator.number(), key.toString(), value)));
         }
+        var properties = rig.settings(settings);
+        properties.put("application.id", id);
+        properties.put("exchange", change.exchange());
+        try (KafkaStreams app = rig.start(Rig.Mode.EMBEDDED, builder.build(), properties)) {
+            boolean isCaughtUp = app.awaitCaughtUp(Rig.TIMEOUT);
+            // A store that does not fit its changelog or its files is refused when the tasks are opened.
+            if (app.failure() instanceof RuntimeException failure) {
+                throw failure;
+            }
+            assertThat(isCaughtUp).isTrue();
+            if (endsInput) {
+                assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+            }
+        }
+    }
+
+    private static Consumed<String, String> consumed(int time) {
+        Consumed<String, String> plain = Consumed.with(null, null);
+        return switch (time) {
+            case 0 -> plain;
+            case 1 -> plain.withWatermarks(Watermarks.ascending());
+            case 2 -> plain.withWatermarks(Watermarks.outOfOrderness(Duration.ofMillis(20)));
+            default -> plain.withTimestampExtractor((record, previous) -> record.timestamp());
+        };
     }
 }

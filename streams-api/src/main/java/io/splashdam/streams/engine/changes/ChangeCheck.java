@@ -4,7 +4,9 @@ import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.MovedTimes;
 import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -29,6 +31,7 @@ public final class ChangeCheck {
     private final AppSettings settings;
     private final LogClient logClient;
 
+    private final ProcessorTopology topology;
     private final StateNames names;
     private final Function<Exchange, OrderPlan> orderWith;
 
@@ -50,33 +53,40 @@ public final class ChangeCheck {
             LogClient logClient,
             Function<Exchange, OrderPlan> orderWith) {
         this.orderWith = orderWith;
+        this.topology = topology;
         this.applicationId = settings.applicationId();
         this.settings = settings;
         this.logClient = logClient;
         this.names = StateNames.of(settings);
 
-        compare(topology);
+        compare();
         if (!plan.conflicts().isEmpty()) {
             // Another instance may have created its topics after they were listed.
-            compare(topology);
+            compare();
         }
     }
 
-    private void compare(ProcessorTopology topology) {
+    private void compare() {
         Set<String> topics = ifAllowed("check its state", logClient::topics, Set.of());
         Map<String, StoreDefinition> definitions = new TreeMap<>();
         if (topics.contains(StoreDefinitions.topic(applicationId))) {
-            definitions.putAll(
-                    ifAllowed("check the definitions of its stores", () -> readDefinitions(topology), Map.of()));
+            definitions.putAll(ifAllowed("check the definitions of its stores", this::readDefinitions, Map.of()));
         }
         StoreDefinition recorded =
                 Objects.requireNonNullElse(definitions.remove(StoreDefinitions.EXCHANGE), StoreDefinition.UNKNOWN);
         outline = Objects.requireNonNullElse(definitions.remove(StoreDefinitions.OUTLINE), StoreDefinition.UNKNOWN);
         exchange = new ExchangeCheck(topology, settings, logClient, topics, recorded, orderWith);
         expectOrder(settings, orderWith.apply(exchange.exchange()));
-        declared = DeclaredState.of(topology, settings, exchange.exchange());
+        declared = DeclaredState.of(topology, settings, exchange.exchange(), this::taskCount);
         stored = topics.isEmpty()
-                ? new StoredState(definitions, Set.of(), Set.of(), any -> false, any -> false, any -> false)
+                ? new StoredState(
+                        definitions,
+                        Set.of(),
+                        Set.of(),
+                        any -> false,
+                        any -> false,
+                        any -> false,
+                        (store, before, now) -> false)
                 : new StateReader(logClient, applicationId)
                         .read(topics, definitions, Comparison.storedNames(declared, names));
         plan = StatePlan.of(
@@ -84,6 +94,15 @@ public final class ChangeCheck {
                 new Comparison(declared, stored, names),
                 exchange.change(),
                 settings.list(StatePlan.ACCEPT));
+    }
+
+    /** Returns 0 while the topics do not fit the topology, which the start reports. */
+    private int taskCount(int part) {
+        try {
+            return TaskPlan.of(topology, logClient::partitionCount).partitions().getOrDefault(part, 0);
+        } catch (StartFailure e) {
+            return 0;
+        }
     }
 
     /**
@@ -101,7 +120,7 @@ public final class ChangeCheck {
     }
 
     /** An application that would use another exchange may go on without them: it never reads a block as a record. */
-    private Map<String, StoreDefinition> readDefinitions(ProcessorTopology topology) {
+    private Map<String, StoreDefinition> readDefinitions() {
         try {
             return StoreDefinitions.read(logClient, applicationId);
         } catch (LogAccessFailure e) {
@@ -212,12 +231,47 @@ public final class ChangeCheck {
         }
     }
 
-    /** Completes a change of the exchange. Called after {@link #record}, when the repartition topics exist. */
+    /** Completes a change of the exchange or of repartitionings. Called after {@link #record}, when the repartition topics exist. */
     public void onTopicsCreated(long nowMs) {
         if (exchange.isChanged()) {
             exchange.apply(nowMs);
             log.info("Application {} has changed its exchange to {}", applicationId, exchange());
         }
+        List<DeclaredState.Store> moved = declared.stores().stream()
+                .filter(store -> store.definition()
+                        .differs(StoreDefinition.REPARTITIONS, stored.definition(names.storedName(store.name()))))
+                .toList();
+        try {
+            if (!moved.isEmpty()) {
+                moveTimes(moved);
+            }
+        } catch (LogAccessFailure e) {
+            if (LogAccessFailure.isTimeout(e)) {
+                throw e;
+            }
+            log.warn(
+                    "Application {} cannot move the stream times of {} to their new tasks: {}. Unless another instance has done so,"
+                            + " closed windows can open again",
+                    applicationId,
+                    moved.stream().map(DeclaredState.Store::name).toList(),
+                    e.getMessage());
+        }
+    }
+
+    private void moveTimes(List<DeclaredState.Store> moved) {
+        MovedTimes times = new MovedTimes(logClient, applicationId);
+        for (DeclaredState.Store store : moved) {
+            String name = names.storedName(store.name());
+            for (String topic : store.topicsOfTask()) {
+                boolean isRepartition = topology.isRepartition(topic);
+                if (isRepartition && !exchange().hasTopics()) {
+                    times.moveBehind(name, store.inputs(), taskCount(store.subTopology()));
+                } else {
+                    times.moveTo(name, exchange().topic(topology, applicationId, topic), isRepartition);
+                }
+            }
+        }
+        times.commit();
     }
 
     private void warnOfTwins() {

@@ -32,6 +32,21 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 .anyMatch(store -> store.definition().losesOrderOf(stored.definition(names.storedName(store.name()))));
     }
 
+    /** Returns the fields of a store by which its keys may go to other tasks than those with their entries. */
+    List<String> movedKeys(DeclaredState.Store store) {
+        String name = names.storedName(store.name());
+        StoreDefinition before = stored.definition(name);
+        String entries = store.definition().get(StoreDefinition.PLACEMENT);
+        if (stored.keyMoves().movesKeys(name, before.get(StoreDefinition.PLACEMENT), entries)) {
+            return List.of(StoreDefinition.PLACEMENT);
+        }
+        return store.definition().differs(StoreDefinition.LOOKUPS, before)
+                        && stored.keyMoves()
+                                .movesKeys(name, entries, store.definition().get(StoreDefinition.LOOKUPS))
+                ? List.of(StoreDefinition.LOOKUPS)
+                : List.of();
+    }
+
     /** Returns the names under which the stores and repartition topics of a topology keep their data. */
     static Set<String> storedNames(DeclaredState declared, StateNames names) {
         return Stream.concat(
@@ -68,6 +83,7 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                         .changesSince(
                                 before,
                                 GeneratedNames.isGenerated(store.name()),
+                                movedKeys(store),
                                 stored.definitions().values())
                 : List.of();
         boolean isSame = changes.isEmpty() && !before.isGivenUp();

@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,8 +39,6 @@ import org.apache.kafka.common.serialization.Serde;
 record DeclaredState(List<Store> stores, List<String> repartitions) {
     static final String EXPIRY = "-expiry";
 
-    private static final Set<String> JOINS = Set.of("join", "leftJoin", "outerJoin");
-
     /**
      * Describes a store.
      *
@@ -47,6 +46,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
      * @param inputs the topics in the log whose records reach the store, also through repartition topics
      * @param committedWith those topics whose offsets are committed together with its changes
      * @param unordered if it has windows: the repartition topics before it that have no order, or have one only in memory
+     * @param topicsOfTask the topics directly before it, by their names in the topology
      */
     record Store(
             String name,
@@ -54,7 +54,9 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             StoreDefinition definition,
             Set<String> inputs,
             Set<String> committedWith,
-            List<String> unordered) {
+            List<String> unordered,
+            int subTopology,
+            List<String> topicsOfTask) {
         String label() {
             return call.isEmpty() ? name : name + " of " + call;
         }
@@ -64,16 +66,20 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         }
     }
 
-    /** @param topology with the topics of its patterns, and with {@code state.names} applied */
-    static DeclaredState of(ProcessorTopology topology, AppSettings settings, Exchange exchange) {
+    /**
+     * @param topology with the topics of its patterns, and with {@code state.names} applied
+     * @param taskCount returns the number of tasks of a sub-topology, or 0 if it is unknown
+     */
+    static DeclaredState of(
+            ProcessorTopology topology, AppSettings settings, Exchange exchange, IntUnaryOperator taskCount) {
         List<Store> stores = new ArrayList<>();
         Predicate<String> isUnordered = unordered(topology, settings, exchange);
         for (String name : topology.storeNames()) {
             for (SubTopology part : topology.subTopologies()) {
                 part.stores().stream()
                         .filter(spec -> spec.name().equals(name) && !isExpiryIndex(spec))
-                        .forEach(spec -> stores.add(
-                                store(topology, part, spec, stores.size(), settings, exchange, isUnordered)));
+                        .forEach(spec -> stores.add(store(
+                                topology, part, spec, stores.size(), settings, exchange, isUnordered, taskCount)));
             }
         }
         StateNames names = StateNames.of(settings);
@@ -139,12 +145,13 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             int position,
             AppSettings settings,
             Exchange exchange,
-            Predicate<String> isUnordered) {
+            Predicate<String> isUnordered,
+            IntUnaryOperator taskCount) {
         CallSite call = topology.storeCallSite(spec.name()).orElse(null);
         // A join only reads the stores that other calls have added.
         List<ProcessorNode> writers = users(part, spec.name())
                 .filter(node -> topology.nodeCallSite(node.name())
-                        .filter(other -> JOINS.contains(other.method()) && !other.equals(call))
+                        .filter(other -> StoreMeaning.JOINS.contains(other.method()) && !other.equals(call))
                         .isEmpty())
                 .toList();
         List<SourceNode> sources = sourcesBefore(topology, writers);
@@ -163,6 +170,17 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         if (!unordered.isEmpty()) {
             fields.put(StoreDefinition.EXCHANGE, exchange.toString());
         }
+        List<ProcessorNode> readers =
+                users(part, spec.name()).filter(node -> !writers.contains(node)).toList();
+        StoreMeaning meaning = new StoreMeaning(
+                topology, part, spec, writers, readers, settings.serdes().key());
+        fields.putAll(meaning.fields());
+        if (!spec.isLogged()
+                && spec.type() != StoreType.BuiltIn.IN_MEMORY
+                && part.storesByKey().contains(spec.name())) {
+            int tasks = taskCount.applyAsInt(part.id());
+            fields.put(StoreDefinition.TASKS, tasks == 0 ? "" : String.valueOf(tasks));
+        }
         fields.put(StoreDefinition.METHOD, call == null ? "" : call.method());
         fields.put(StoreDefinition.POSITION, String.valueOf(position));
         fields.put(
@@ -176,7 +194,14 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         .collect(Collectors.joining(",")));
         fields.values().removeIf(String::isEmpty);
         return new Store(
-                spec.name(), Objects.toString(call, ""), new StoreDefinition(fields), inputs, committedWith, unordered);
+                spec.name(),
+                Objects.toString(call, ""),
+                new StoreDefinition(fields),
+                inputs,
+                committedWith,
+                unordered,
+                part.id(),
+                meaning.topicsOfTask().toList());
     }
 
     private static Map<String, String> fields(StoreSpec spec, StoreSerdes serdes, DefaultSerdes defaults) {

@@ -99,7 +99,7 @@ final class ExchangeCheck {
     }
 
     private Stream<DeclaredState.Store> stores(AppSettings settings) {
-        return DeclaredState.of(topology, settings, Exchange.PACKED).stores().stream();
+        return DeclaredState.of(topology, settings, Exchange.PACKED, part -> 0).stores().stream();
     }
 
     private List<String> unorderedJoins(Exchange assumed) {

@@ -52,6 +52,13 @@ public record StatePlan(
         List<StateChange> renamed =
                 changes(new Comparison(comparison.declared(), comparison.stored(), proposed), exchange);
         List<StateChange> left = conflicts(renamed, accepted);
+        if (comparison.declared().stores().stream()
+                .anyMatch(store -> !comparison.movedKeys(store).isEmpty())) {
+            remedies.add(
+                    "With another partitioning, keys can reach tasks that do not have their entries. A repartitioning"
+                            + " hashes keys like Kafka's Java client, and librdkafka does not. Keep the repartitionings as they were:"
+                            + " mapValues and processValues cause none.");
+        }
         if (comparison.losesOrder()) {
             remedies.add(
                     "With exchange=topic, with processing.order=arrival, or if it leads back to its own tasks, a repartition topic has no"

@@ -55,8 +55,20 @@ final class StateReader {
                 repartitions.add(name);
             }
         }
+        KeySamples samples = new KeySamples(logClient, topics);
         return new StoredState(
-                definitions, changelogs, repartitions, this::isWritten, this::hasUnread, this::isProcessed);
+                definitions,
+                changelogs,
+                repartitions,
+                this::isWritten,
+                this::hasUnread,
+                this::isProcessed,
+                (store, before, now) -> {
+                    String changelog = EngineConfig.changelogTopic(applicationId, store);
+                    return samples.placement(changelog, definitions.getOrDefault(store, StoreDefinition.UNKNOWN))
+                                    .movesKeys(before, now)
+                            && logClient.partitionCount(changelog) != 1;
+                });
     }
 
     private boolean isGeneratedStore(String store) {

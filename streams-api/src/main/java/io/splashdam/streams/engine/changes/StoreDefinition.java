@@ -67,6 +67,32 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The input topics, separated by commas. */
     public static final String INPUTS = "inputs";
 
+    /** See {@link Placement}. */
+    static final String PLACEMENT = "partitioning";
+
+    /** The placement of the records that joins look up in a table. */
+    static final String LOOKUPS = "partitioning.of.joins";
+
+    /** The repartition topics directly before a store whose operators have times, or {@link #NONE}. Offsets keep these times. */
+    static final String REPARTITIONS = "repartitions";
+
+    /** The number of tasks of a store without a changelog. Other stores have it in their changelogs. */
+    static final String TASKS = "tasks";
+
+    /** The methods of the table joins whose results a table is derived from. They decide which rows it has. */
+    static final String TABLE_JOINS = "table.joins";
+
+    /** Says whether a table is derived from all updates of windows, or from {@link #FINAL_RESULTS}. */
+    static final String WINDOW_RESULTS = "window.results";
+
+    static final String FINAL_RESULTS = "final results";
+
+    /** When the results of windows are forwarded: {@link #ON_CLOSE}, {@link #UNTIL_CLOSE}, or earlier. */
+    static final String EMIT = "emit.strategy";
+
+    static final String ON_CLOSE = "onWindowClose";
+    static final String UNTIL_CLOSE = "untilWindowCloses";
+
     /** The place among the stores of the topology, from 0. */
     static final String POSITION = "position";
 
@@ -138,9 +164,11 @@ public record StoreDefinition(Map<String, String> fields) {
      * Returns the changes since {@code stored} that can make results wrong, in words.
      *
      * @param isGenerated true if the name of the store may have belonged to another operator
+     * @param movedKeys see {@link Comparison#movedKeys}
      * @param all the recorded definitions of all stores
      */
-    List<String> changesSince(StoreDefinition stored, boolean isGenerated, Collection<StoreDefinition> all) {
+    List<String> changesSince(
+            StoreDefinition stored, boolean isGenerated, List<String> movedKeys, Collection<StoreDefinition> all) {
         List<String> compared = new ArrayList<>(List.of(KIND, KEYS, VALUES, CHANGELOG, SUB_TOPOLOGY));
         compared.add(get(WINDOWS).isEmpty() || stored.get(WINDOWS).isEmpty() ? WINDOW_SIZE : WINDOWS);
         // A longer grace period opens closed windows again, whose entries may have expired.
@@ -148,6 +176,15 @@ public record StoreDefinition(Map<String, String> fields) {
                 && stored.get(GRACE).matches("[0-9]+")
                 && Long.parseLong(get(GRACE)) > Long.parseLong(stored.get(GRACE))) {
             compared.add(GRACE);
+        }
+        compared.addAll(movedKeys);
+        Stream.of(TASKS, TABLE_JOINS).filter(field -> differs(field, stored)).forEach(compared::add);
+        // A final result does not replace the updates that an aggregation has already added.
+        if (differs(WINDOW_RESULTS, stored) && get(WINDOW_RESULTS).equals(FINAL_RESULTS)) {
+            compared.add(WINDOW_RESULTS);
+        }
+        if (differs(EMIT, stored) && dependsOnEmitted(stored)) {
+            compared.add(EMIT);
         }
         if (losesOrderOf(stored)) {
             compared.add(EXCHANGE);
@@ -164,6 +201,24 @@ public record StoreDefinition(Map<String, String> fields) {
                 .filter(field -> !get(field).equals(stored.get(field)))
                 .map(field -> field + " from " + stored.shown(field) + " to " + shown(field))
                 .toList();
+    }
+
+    /** Returns true if both definitions have a field, with different values. */
+    boolean differs(String field, StoreDefinition stored) {
+        return fields.containsKey(field)
+                && stored.fields.containsKey(field)
+                && !get(field).equals(stored.get(field));
+    }
+
+    private boolean dependsOnEmitted(StoreDefinition stored) {
+        return switch (get(KIND)) {
+            // Emitted sessions would never be deleted when they are merged.
+            case "session" -> true;
+            // Held changes would be emitted as final results before their windows close.
+            case BUFFER -> get(EMIT).equals(UNTIL_CLOSE);
+            // Open windows would never be emitted without a further record.
+            default -> stored.get(EMIT).equals(ON_CLOSE);
+        };
     }
 
     /** Returns true if the records, which have come in the order of their times, now pass a repartition topic. */

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param isWritten tests whether the changelog of a store has ever had a record
  * @param hasUnread tests whether a repartition topic has records that the application has not processed
  * @param isProcessed tests whether the application has processed records of a topic, given by its name in the log
+ * @param keyMoves compares two {@linkplain Placement placements} of a store
  */
 record StoredState(
         Map<String, StoreDefinition> definitions,
@@ -25,7 +26,11 @@ record StoredState(
         Set<String> repartitions,
         Predicate<String> isWritten,
         Predicate<String> hasUnread,
-        Predicate<String> isProcessed) {
+        Predicate<String> isProcessed,
+        KeyMoves keyMoves) {
+    interface KeyMoves {
+        boolean movesKeys(String store, String before, String now);
+    }
 
     StoreDefinition definition(String store) {
         return definitions.getOrDefault(store, StoreDefinition.UNKNOWN);

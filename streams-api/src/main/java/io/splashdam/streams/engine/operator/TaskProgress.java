@@ -95,14 +95,16 @@ public final class TaskProgress {
     }
 
     /**
-     * Makes the stream time of an operator survive restarts. Has no effect with watermarks, which the stores keep.
+     * Makes the stream time of an operator survive restarts. Watermarks are kept by the stores instead.
      *
      * @param store the operator's store, which identifies the time also in a changed topology
      * @param read returns the time in milliseconds, or {@link #NONE}
      * @param resume advances the time; called after the stores have been restored, and before the first record
      */
     public void keepTime(String store, LongSupplier read, LongConsumer resume) {
-        if (!usesWatermarks()) {
+        if (usesWatermarks()) {
+            operatorTimes.inherit(storedName(store), resume);
+        } else {
             operatorTimes.keep(storedName(store), read, resume);
         }
     }

@@ -123,8 +123,8 @@ public final class DownstreamTimes {
             carrier.tasks.forEach((name, task) -> {
                 if (task.streamTimeMs() != WatermarkInput.NONE) {
                     timesMs.put(name, task.streamTimeMs());
-                    task.operatorTimes().addTo(timesMs, ownerOfOperators(task));
                 }
+                task.operatorTimes().addTo(timesMs, ownerOfOperators(task));
             });
             if (!timesMs.equals(carrier.timesMs)) {
                 carrier.timesMs = timesMs;

@@ -1,9 +1,12 @@
 package io.splashdam.streams.engine.time;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Keeps the stream times of a task's operators across restarts, so that closed windows stay closed. The time of an
@@ -16,20 +19,51 @@ public final class OperatorTimes {
     /** Marks these entries in the metadata of an offset. The name of a store cannot contain it. */
     public static final String PREFIX = "~";
 
+    /** Follows the name of a store in the name of the time up to which it has emitted final results. */
+    public static final String EMITTED = " emitted";
+
+    /** The operators of one store whose times follow it to other tasks. A cogroup has one for each input. */
+    private static final int MAX_MOVED_PER_STORE = 64;
+
     private final Map<String, Time> times = new HashMap<>();
     private volatile boolean hasTimes;
     private volatile long earliestMs = WatermarkInput.NONE;
 
-    private record Time(LongSupplier read, LongConsumer resume) {}
+    private record Time(LongSupplier read, LongConsumer resume, boolean isCurrent) {}
 
     public void keep(String name, LongSupplier read, LongConsumer resume) {
         hasTimes = true;
-        // The metadata is limited to 4 KiB, and generated names are long.
-        String entry = PREFIX + Integer.toUnsignedString(name.hashCode(), Character.MAX_RADIX);
-        if (times.putIfAbsent(entry, new Time(read, resume)) != null) {
+        add(name, new Time(read, resume, true));
+    }
+
+    /**
+     * Keeps a time that only an earlier topology has committed here. For example, a new watermark must not open the windows
+     * that stream time has closed.
+     */
+    public void inherit(String name, LongConsumer resume) {
+        LongAccumulator inheritedMs = new LongAccumulator(Math::max, WatermarkInput.NONE);
+        add(name, new Time(inheritedMs::get, resume.andThen(inheritedMs::accumulate), false));
+    }
+
+    private void add(String name, Time time) {
+        if (times.putIfAbsent(entry(name), time) != null) {
             // The operators of a cogroup share a store, but each has its own time.
-            keep(name + "+", read, resume);
+            add(name + "+", time);
         }
+    }
+
+    /** Returns the entry of a time. It is a hash, because the metadata is limited to 4 KiB, and generated names are long. */
+    public static String entry(String name) {
+        return PREFIX + Integer.toUnsignedString(name.hashCode(), Character.MAX_RADIX);
+    }
+
+    /** Returns the entries that the operators of a store may have. */
+    public static List<String> entries(String store) {
+        return Stream.concat(
+                        Stream.of(store + EMITTED),
+                        Stream.iterate(store, name -> name + "+").limit(MAX_MOVED_PER_STORE))
+                .map(OperatorTimes::entry)
+                .toList();
     }
 
     /** Passes a committed entry to its operator. An entry of an operator that no longer exists is ignored. */
@@ -37,7 +71,7 @@ public final class OperatorTimes {
         Time time = times.get(entry);
         if (time != null) {
             time.resume().accept(timeMs);
-            earliestMs = earlier(earliestMs, timeMs);
+            earliestMs = time.isCurrent() ? earlier(earliestMs, timeMs) : earliestMs;
         }
     }
 
@@ -48,7 +82,7 @@ public final class OperatorTimes {
             long timeMs = each.getValue().read().getAsLong();
             if (timeMs != WatermarkInput.NONE) {
                 entries.put(owner + each.getKey(), timeMs);
-                earliest = earlier(earliest, timeMs);
+                earliest = each.getValue().isCurrent() ? earlier(earliest, timeMs) : earliest;
             }
         }
         earliestMs = earliest;

@@ -35,12 +35,29 @@ public final class Upstream {
         return of(last, this::repartitions);
     }
 
+    /** Returns some nodes, and the nodes before them in the same task. */
+    public Stream<TopologyNode> inTask(List<? extends TopologyNode> last) {
+        return of(last, (sink, source) -> false);
+    }
+
+    /** Returns some nodes, and the nodes before them as far as a boundary, which is left out. */
+    public Stream<TopologyNode> upTo(List<? extends TopologyNode> last, Predicate<TopologyNode> isBoundary) {
+        return of(last, this::repartitions, isBoundary);
+    }
+
     private Stream<TopologyNode> of(List<? extends TopologyNode> last, BiPredicate<SinkNode, SourceNode> isFollowed) {
+        return of(last, isFollowed, node -> false);
+    }
+
+    private Stream<TopologyNode> of(
+            List<? extends TopologyNode> last,
+            BiPredicate<SinkNode, SourceNode> isFollowed,
+            Predicate<TopologyNode> isBoundary) {
         Map<String, TopologyNode> found = new LinkedHashMap<>();
         Deque<TopologyNode> open = new ArrayDeque<>(last);
         while (!open.isEmpty()) {
             TopologyNode node = open.remove();
-            if (found.put(node.name(), node) == null) {
+            if (!isBoundary.test(node) && found.put(node.name(), node) == null) {
                 node.parents().stream().map(nodes::get).forEach(open::add);
                 if (node instanceof SourceNode source) {
                     sinks().filter(sink -> isFollowed.test(sink, source)).forEach(open::add);

@@ -122,7 +122,7 @@ public final class SelfJoin implements Operator {
     @Override
     public boolean onWatermark(long watermarkMs) {
         store.advance(watermarkMs);
-        streamTimeMs = watermarkMs;
+        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
         return false;
     }
 

@@ -79,7 +79,16 @@ public final class Suppress implements Operator {
 
     /** Returns a factory for an operator that keeps the held changes in {@code store}. */
     public static OperatorFactory of(Function<OperatorContext, AggregateStore> store, SuppressConfig plan) {
-        return context -> new Suppress(context, store.apply(context), plan);
+        return new Factory(store, plan);
+    }
+
+    /** Creates the operator, and shows its configuration to the check of changes. */
+    public record Factory(Function<OperatorContext, AggregateStore> store, SuppressConfig config)
+            implements OperatorFactory {
+        @Override
+        public Operator create(OperatorContext context) {
+            return new Suppress(context, store.apply(context), config);
+        }
     }
 
     /** Returns a view of the table whose held changes are in {@code store}. */

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.time.OperatorTimes;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,11 @@ final class EmittedTime {
         this.store = progress.storedName(store);
         this.readStored = readStored;
         this.writeStored = writeStored;
+        String name = this.store;
+        progress.operatorTimes()
+                .inherit(
+                        name + OperatorTimes.EMITTED,
+                        movedMs -> progress.emittedMs().merge(name, movedMs, Math::max));
     }
 
     /** Returns the time in milliseconds, or {@link TaskProgress#NONE}. */
