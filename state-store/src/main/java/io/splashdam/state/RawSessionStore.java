@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * are not returned, and cannot be put. {@link RawStore#keepExpired} postpones both.
  */
 public final class RawSessionStore {
+    private static final int MAX_SEARCHED_SEGMENTS = 8;
+
     private final RawStore store;
     private final StoreSegments storeSegments;
 
@@ -35,7 +37,7 @@ public final class RawSessionStore {
      * RawStore}.
      */
     public int slot(byte[] key, long startMs, long endMs) {
-        long segment = storeSegments.segmentToPut(endMs);
+        long segment = segmentToPut(startMs, endMs);
         if (segment < 0) {
             return -1;
         }
@@ -69,7 +71,7 @@ public final class RawSessionStore {
         long liveFromMs = Math.max(Math.max(0L, earliestEndMs), storeSegments.minRetainedMs());
         KeyTimeIndex index = storeSegments.index();
         if (index == null || !index.covers(liveFromMs)) {
-            try (SessionCursor cursor = findSessions(key, earliestEndMs, latestStartMs)) {
+            try (SessionCursor cursor = findSessions(key, earliestEndMs, latestStartMs).upToSegmentOf(lastEndMs(latestStartMs))) {
                 while (cursor.next()) {
                     byte[] stored = cursor.storedKey();
                     into.add(store.slot(stored, 0, stored.length), cursor.endMs(), cursor.startMs());
@@ -95,10 +97,37 @@ public final class RawSessionStore {
     }
 
     /**
+     * Returns a time by which all sessions have ended that start by {@code startMs}. While time is held back, a search
+     * would otherwise pass all later segments. The store is read once when that first happens.
+     */
+    private long lastEndMs(long startMs) {
+        if (storeSegments.last() - startMs / store.spec().shape().segmentMs() <= MAX_SEARCHED_SEGMENTS) {
+            return Long.MAX_VALUE;
+        }
+        if (storeSegments.longestSessionMs < 0) {
+            long longestMs = 0;
+            try (SessionCursor cursor = all()) {
+                while (cursor.next()) {
+                    longestMs = Math.max(longestMs, cursor.endMs() - cursor.startMs());
+                }
+            }
+            storeSegments.longestSessionMs = longestMs;
+        }
+        return startMs + storeSegments.longestSessionMs;
+    }
+
+    private long segmentToPut(long startMs, long endMs) {
+        if (storeSegments.longestSessionMs >= 0) {
+            storeSegments.longestSessionMs = Math.max(storeSegments.longestSessionMs, endMs - startMs);
+        }
+        return storeSegments.segmentToPut(endMs);
+    }
+
+    /**
      * Sets the value of the session from {@code startMs} to {@code endMs}, or deletes the session if the value is null.
      */
     public void put(byte[] key, long startMs, long endMs, byte @Nullable [] value) {
-        long segment = storeSegments.segmentToPut(endMs);
+        long segment = segmentToPut(startMs, endMs);
         if (segment < 0) {
             return;
         }
@@ -159,10 +188,11 @@ public final class RawSessionStore {
     /**
      * Returns the sessions of all keys that end at {@code earliestEndMs} or later, for their final results. It includes
      * those whose age is exactly the retention time, which other methods no longer return, but which may still be open.
+     * It may leave out those that end after {@code latestEndMs}.
      */
-    public SessionCursor findClosing(long earliestEndMs) {
+    public SessionCursor findClosing(long earliestEndMs, long latestEndMs) {
         long fromMs = Math.max(earliestEndMs, storeSegments.minRetainedMs() - 1);
-        return new SessionCursor(store, storeSegments, null, null, fromMs, Long.MAX_VALUE);
+        return new SessionCursor(store, storeSegments, null, null, fromMs, Long.MAX_VALUE).upToSegmentOf(latestEndMs);
     }
 
     /** Returns all sessions of a key. */

@@ -159,6 +159,14 @@ public final class RawStore {
         storeSegments.keepRestored();
     }
 
+    /** Returns the end of the first segment with entries that ends after a time, or -1 if no other segment follows it. */
+    public long endOfOlderSegmentMs(long timeMs) {
+        long segmentMs = spec().shape().segmentMs();
+        long last = storeSegments.last();
+        long segment = storeSegments.after(timeMs / segmentMs - 1);
+        return segment < last ? (segment + 1) * segmentMs : -1;
+    }
+
     /** Returns true if {@link #setClock} has been called. */
     public boolean hasClock() {
         return clock != null;

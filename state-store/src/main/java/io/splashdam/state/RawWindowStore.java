@@ -91,6 +91,11 @@ public final class RawWindowStore {
         }
     }
 
+    /** Keeps the windows that are exactly as old as the retention time, which Kafka Streams does not return. */
+    public void keepLimit() {
+        storeSegments.keepLimit();
+    }
+
     /** Returns the underlying store. It contains the slots that {@link #slot} returns. */
     public RawStore entries() {
         return store;

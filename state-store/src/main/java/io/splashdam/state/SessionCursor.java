@@ -18,7 +18,7 @@ public final class SessionCursor implements AutoCloseable {
     private final byte @Nullable [] toKey;
     private final long earliestEndMs;
     private final long latestStartMs;
-    private final long lastSegment;
+    private long lastSegment;
     private long segment;
     private @Nullable StateCursor inSegment;
     private byte[] stored = {};
@@ -40,6 +40,12 @@ public final class SessionCursor implements AutoCloseable {
         this.latestStartMs = latestStartMs;
         this.segment = this.earliestEndMs / store.spec().shape().segmentMs() - 1;
         this.lastSegment = storeSegments.last();
+    }
+
+    /** Skips the segments whose sessions all end after a time. */
+    SessionCursor upToSegmentOf(long endMs) {
+        lastSegment = Math.min(lastSegment, endMs / store.spec().shape().segmentMs());
+        return this;
     }
 
     /** Moves to the next session. Returns false if there is none. */

@@ -27,11 +27,16 @@ final class StoreSegments {
     private long lastUsed = -1;
     private volatile boolean isRestored;
     private boolean usesWatermarks;
+    private boolean keepsLimit;
     private boolean isTimeGuessed = true;
     private volatile long last = -1;
     private volatile long streamTimeMs = UNKNOWN_MS;
     private volatile long firstKept;
     private int sequence = -1;
+
+    /** No session of the store is longer. Negative until {@link RawSessionStore} needs it. */
+    long longestSessionMs = UNKNOWN_MS;
+
     private long indexedSpanMs = -1;
     private long maxIndexBytes;
     private @Nullable KeyTimeIndex index;
@@ -198,6 +203,7 @@ final class StoreSegments {
         streamTimeMs = UNKNOWN_MS;
         firstKept = 0;
         sequence = -1;
+        longestSessionMs = UNKNOWN_MS;
         index = null;
         expired = expired == null ? null : new ExpiredSegments(store.maxUncommittedBytes());
     }
@@ -210,6 +216,10 @@ final class StoreSegments {
         }
         indexedSpanMs = Math.max(indexedSpanMs, spanMs);
         index = null;
+    }
+
+    void keepLimit() {
+        keepsLimit = true;
     }
 
     /** Raises the size limit of the index to {@code bytes}, unless it is higher already. */
@@ -273,7 +283,8 @@ final class StoreSegments {
         long minMs = streamTimeMs - shape.retentionMs();
         // A record with the timestamp of the watermark may still need the entry at this limit.
         // So may one that extends a session, for which Kafka Streams relies on its cache.
-        boolean isLimitKept = usesWatermarks || (store.hasClock() && shape.kind() == StoreShape.Kind.SESSION);
+        boolean isLimitKept =
+                usesWatermarks || keepsLimit || (store.hasClock() && shape.kind() == StoreShape.Kind.SESSION);
         return isLimitKept ? minMs : minMs + 1;
     }
 

@@ -148,7 +148,8 @@ public final class VersionedStore {
         }
     }
 
-    private boolean isTooOld(long timeMs) {
+    /** Returns true if a time, which must not be negative, is before the retention time. */
+    public boolean isTooOld(long timeMs) {
         if (timeMs < 0) {
             throw new IllegalArgumentException(
                     "Expected a time of at least 0 for a version of store " + store.name() + ", but found " + timeMs);

@@ -21,8 +21,11 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
                 "Watermarks wait for all partitions: read the topic with"
                         + " Consumed.withWatermarks(Watermarks.outOfOrderness(Duration.ZERO))"),
 
-        /** Some of the record's overlapping windows were closed. The others contain it. */
+        /** Some of the record's overlapping windows were closed. The others contain it. In a join, some of its partners may have been deleted. */
         LATE_FOR_SOME_WINDOWS("arrived too late for some of their windows", "Use a longer grace period, or watermarks"),
+
+        /** The record was late, and {@code withLateRecords} has received it. Only {@link KafkaStreams#savedRecords} has this cause. */
+        SAVED_LATE("arrived too late", "They have given no results"),
 
         /** A stream was joined with a table that got its first row only afterwards. */
         BEFORE_TABLE(
@@ -67,8 +70,9 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "Operator %s has dropped records that %s: %,d so far. The first: %s. %s",
+                "Operator %s has %s records that %s: %,d so far. The first: %s. %s",
                 label,
+                cause == Cause.SAVED_LATE ? "saved" : "dropped",
                 cause.reason,
                 count,
                 firstExample,

@@ -529,11 +529,14 @@ public class KafkaStreams implements AutoCloseable {
     /**
      * Waits until all records that are in the source topics now have been processed and committed, and the stores
      * have been restored. This includes what they cause in topics that the topology both writes and reads, but not
-     * later records of global stores. Returns false on timeout, or if the
-     * application has ended.
+     * later records of global stores. Returns false on timeout, or if the application has been closed.
+     *
+     * @throws io.splashdam.streams.errors.StreamsException if it has failed; the cause is {@link #failure}
      */
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
-        return new CatchUp(app).await(timeout);
+        boolean isCaughtUp = new CatchUp(app).await(timeout);
+        app.throwIfFailed();
+        return isCaughtUp;
     }
 
     /**
@@ -546,10 +549,13 @@ public class KafkaStreams implements AutoCloseable {
      * a delay or retry before them holds records.
      *
      * @return true if everything has been committed in time. After a timeout, the next call continues. False if the
-     *     application has stopped
+     *     application has been closed
+     * @throws io.splashdam.streams.errors.StreamsException if it has failed; the cause is {@link #failure}
      */
     public boolean endInput(Duration timeout) throws InterruptedException {
-        return new CatchUp(app).endInput(timeout);
+        boolean hasEnded = new CatchUp(app).endInput(timeout);
+        app.throwIfFailed();
+        return hasEnded;
     }
 
     /**
@@ -558,7 +564,18 @@ public class KafkaStreams implements AutoCloseable {
      * commit. Does not wait, and can also be called after the end.
      */
     public List<DroppedRecords> droppedRecords() {
-        return app.context().metrics().drops().all();
+        return counted(false);
+    }
+
+    /** Returns the same for the records that {@code withLateRecords} has received. Kafka Streams does not have this method. */
+    public List<DroppedRecords> savedRecords() {
+        return counted(true);
+    }
+
+    private List<DroppedRecords> counted(boolean areSaved) {
+        return app.context().metrics().drops().all().stream()
+                .filter(each -> (each.cause() == DroppedRecords.Cause.SAVED_LATE) == areSaved)
+                .toList();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
@@ -214,7 +215,7 @@ public class TopologyTestDriver implements Closeable {
                 initialMs);
     }
 
-    private TopologyTestDriver(
+    TopologyTestDriver(
             ProcessorTopology topology,
             EngineConfig config,
             @Nullable TimestampExtractor defaultExtractor,
@@ -248,10 +249,13 @@ public class TopologyTestDriver implements Closeable {
         isBegun = true;
         topology = FoundSources.of(topology, config.applicationId(), defaultExtractor, log::topics);
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, config.exchange());
-        // A driver has one order anyway, but only a plan lets time wait for delays and retries.
-        if (config.exchange() == Exchange.LOCAL
-                && !new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()) {
-            taskPlan = taskPlan.withOrder(OrderPlan.alone(config.applicationId(), true, topology), log::partitionCount);
+        // A driver has one order anyway, but only a plan lets time wait for held records.
+        if (config.exchange() == Exchange.LOCAL) {
+            OrderPlan order = OrderPlan.alone(config.applicationId(), true, topology);
+            if (!new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()
+                    || (order.hasHoldsBeforeJoins() && TaskOrder.isByTime(serdes.appConfigs()))) {
+                taskPlan = taskPlan.withOrder(order, log::partitionCount);
+            }
         }
         for (List<SubTopology> group : taskPlan.groups()) {
             Engine engine = new Engine(topology, taskPlan, config, log, stores);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
@@ -99,10 +100,13 @@ class ChangedStoreIT {
                 app.cleanUp();
             }
             app.start();
-            boolean isCaughtUp = app.awaitCaughtUp(Duration.ofSeconds(30));
-            Throwable failure = app.failure();
-            assertThat(isCaughtUp).as("%s", failure).isEqualTo(failure == null);
-            return failure == null ? "" : failure.getMessage();
+            try {
+                assertThat(app.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
+                return "";
+            } catch (StreamsException e) {
+                assertThat(e.getCause()).isSameAs(app.failure());
+                return e.getCause().getMessage();
+            }
         }
     }
 

@@ -117,8 +117,8 @@ class EmbeddedAppIT {
                     Rig.Mode.EMBEDDED,
                     builder -> builder.<String, String>stream("in").foreach((key, value) -> Integer.parseInt(value)));
 
-            assertThat(streams.awaitCaughtUp(Rig.TIMEOUT)).isFalse();
-            assertThat(streams.endInput(Rig.TIMEOUT)).isFalse();
+            assertThatThrownBy(() -> streams.awaitCaughtUp(Rig.TIMEOUT)).hasMessageContaining("no number");
+            assertThatThrownBy(() -> streams.endInput(Rig.TIMEOUT)).hasMessageContaining("no number");
             assertThatThrownBy(streams::awaitEnd).hasMessageContaining("no number");
         }
     }

@@ -38,6 +38,8 @@ import org.junit.jupiter.params.provider.CsvSource;
         sessionAtItsLimit | a:k:10 a:x:20 a:k:20                      | ''            | ''            | 10+20
         unmatched         | a:k:10 a:k:15 a:k:18 a:k:21 a:k:26        | 10+null       | 10+null       | 10+null 15+null
         unmatched         | a:x:10 a:k:15 a:x:18 a:x:21 b:y:26 b:k:16 | 10+null 15+16 | 10+null 15+16 | 10+null 15+null 15+16
+        unmatched         | b:k:10 b:x:50 a:y:51 a:k:10               | 10+null       | 10+null       | ''
+        grace             | a:x:21 a:k:10 b:y:22 b:k:15               | 10+null 10+15 | 10+null 10+15 | 10+15
         localExchange     | a:k:10                                    | beside behind | beside behind | behind beside
         punctuation       | a:k:10; a:k:10                            | 10 10         | 10 10         | 10
         future            | a:k:10 a:k:9000000000000 a:k:12           | ''            | ''            | 10+12

@@ -98,6 +98,11 @@ final class OrderExamples {
                         JoinWindows.ofTimeDifferenceWithNoGrace(TEN)));
     }
 
+    void grace() {
+        observe(stream("a")
+                .leftJoin(stream("b"), (left, right) -> left + "+" + right, JoinWindows.ofTimeDifferenceAndGrace(TEN, TEN)));
+    }
+
     void localExchange() {
         KStream<String, String> in = builder.stream("a");
         observe(counted(in.repartition().repartition()).mapValues(value -> "behind"));

@@ -119,13 +119,20 @@ public final class RunCommand implements Callable<Integer> {
             names = "--exit-at-end",
             description =
                     "Exit when all existing data has been read, processed and written. The last windows are closed, "
-                            + "and their results are written.")
+                            + "and their results are written. The exit code is 1 if too many records were dropped as late.")
     boolean isEnding;
 
     @Option(
             names = "--keep-windows",
             description = "With --exit-at-end: keep open windows open, so that the next run continues them.")
     boolean isKeepingWindows;
+
+    @Option(
+            names = "--backfill",
+            description =
+                    "Like --exit-at-end, but no window closes before the end. Use it for input that is not ordered by"
+                            + " time, such as a snapshot of a database.")
+    boolean isBackfill;
 
     @Option(
             names = "--print",
@@ -169,6 +176,7 @@ public final class RunCommand implements Callable<Integer> {
         if (print != null && !PipelinePicture.FORMATS.contains(print)) {
             throw PipelineSettings.usage("--print " + print + ": expected one of " + PipelinePicture.FORMATS);
         }
+        isEnding |= isBackfill;
         if (isKeepingWindows && !isEnding) {
             throw PipelineSettings.usage("--keep-windows requires --exit-at-end");
         }
@@ -186,7 +194,7 @@ public final class RunCommand implements Callable<Integer> {
                         out,
                         definition,
                         isEnding,
-                        !isKeepingWindows,
+                        isBackfill || !isKeepingWindows,
                         isPlanning ? new PlanReport(out, output.isJson()) : null)
                 .run();
     }
@@ -200,6 +208,10 @@ public final class RunCommand implements Callable<Integer> {
         options.computeIfAbsent("listen", key -> listen);
         options.computeIfAbsent("http", key -> http);
         options.computeIfAbsent("console", key -> console);
+        if (isBackfill) {
+            options.put("backfill", "true");
+            options.put("backfill.keep.windows", String.valueOf(isKeepingWindows));
+        }
         if (!classpath.isEmpty()) {
             options.put("classpath", String.join(File.pathSeparator, classpath));
         }

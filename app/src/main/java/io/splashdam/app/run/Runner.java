@@ -206,8 +206,11 @@ final class Runner {
             }
         }
         throwFailure(pipeline);
+        RunSummary summary = new RunSummary(isEnding ? pipeline.apps() : List.of());
+        summary.print(out);
         printDropped(pipeline.apps());
         print(progress.summary(pipeline.status(), System.nanoTime()));
+        summary.expectFewLateRecords();
     }
 
     private static void start(Pipeline pipeline, PipelineParts parts) {

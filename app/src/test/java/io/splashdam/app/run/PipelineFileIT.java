@@ -60,6 +60,46 @@ class PipelineFileIT {
         assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(TestPipelines.sumsOfHours(90));
     }
 
+    /** Appends one record for each of 50 days, the latest first. */
+    private List<String> appendSnapshot() throws IOException {
+        List<String> rows = IntStream.range(0, 50)
+                .mapToObj(day -> TestPipelines.json("k", (50 - day) * 86_400_000L, 1))
+                .toList();
+        TestPipelines.append(temp, rows);
+        return rows;
+    }
+
+    @Test
+    void runThatDropsManyLateRecordsFailsAndNamesTheRemedy() throws IOException {
+        appendSnapshot();
+
+        CommandRun run = run("a>minutes:raw:result");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.out()).containsPattern("READ +WRITTEN +SAVED +DROPPED\nsums-a +50 +1 +0 +49\n");
+        assertThat(run.err())
+                .contains("49 of 50", "within 30 days", "grace period of 90 days", "snapshot", "--backfill");
+    }
+
+    @Test
+    void settingAllowsMoreLateRecords() throws IOException {
+        appendSnapshot();
+
+        succeed("a>minutes:raw:result late.records.max.percent=98");
+    }
+
+    @Test
+    void backfillLoadsASnapshotThroughTwoApplications() throws IOException {
+        List<String> rows = appendSnapshot();
+        String file = TestPipelines.file(temp, "a>minutes:raw:per.minute", "b>hours:per.minute:result");
+
+        CommandRun run =
+                CommandRun.of("run", file, "--embedded", temp.resolve("data").toString(), "--backfill");
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(rows);
+    }
+
     private CommandRun plan(String lines, String format) throws IOException {
         String file = TestPipelines.file(temp, lines.split(" "));
         return CommandRun.of("run", file, "--embedded", temp.resolve("data").toString(), "--plan", "-o", format);

@@ -2,6 +2,7 @@ package io.splashdam.connect.pipeline;
 
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.streams.engine.app.EndOfInput;
 import io.splashdam.streams.engine.runtime.Election;
 import io.splashdam.streams.engine.runtime.EndOffsetCheck;
@@ -120,7 +121,7 @@ public final class PipelineEnd implements AutoCloseable {
         if (app == null) {
             return connectors.isWritten(stages.get(index).sink());
         }
-        return (index > 0 && stages.get(index - 1).app() == app) || app.awaitCaughtUp(STEP_TIMEOUT);
+        return (index > 0 && stages.get(index - 1).app() == app) || new CatchUp(app.internals()).await(STEP_TIMEOUT);
     }
 
     /** Returns the end offsets of the topics between the stages. Live input from outside does not delay the end. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +30,9 @@ public record ApplicationState(
 
     /** The cause under which an operator counts its dead letters as dropped. */
     public static final String DEAD_LETTER_CAUSE = "dead_letter";
+
+    /** The causes whose records are not lost. */
+    public static final Set<String> SAVED_CAUSES = Set.of(DEAD_LETTER_CAUSE, "saved_late");
 
     private static final double BOTTLENECK_THREADS = 0.5;
     private static final long BOTTLENECK_LAG_MS = 500;

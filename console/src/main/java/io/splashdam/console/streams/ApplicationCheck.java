@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds applications that have failed, are stuck, wait for an input, or cannot keep up. Pure. */
+/** Finds applications that have failed, are stuck, drop late records, wait for an input, or cannot keep up. Pure. */
 public record ApplicationCheck(History history) implements Check {
     private static final long MIN_LAG_MS = 2_000;
 
@@ -43,6 +43,7 @@ public record ApplicationCheck(History history) implements Check {
             Optional<Finding> waiting = waiting(snapshot.timeMs(), application);
             cause.ifPresent(found::add);
             waiting.ifPresent(found::add);
+            lateLoss(application).ifPresent(found::add);
             if (cause.isEmpty() && waiting.isEmpty()) {
                 overload(application)
                         .or(() -> Lagging.check(
@@ -68,6 +69,17 @@ public record ApplicationCheck(History history) implements Check {
                                 + (report.failure().isEmpty()
                                         ? "see its log on " + report.host() + "."
                                         : report.failure())));
+    }
+
+    private static Optional<Finding> lateLoss(ApplicationState application) {
+        return application
+                .reports()
+                .flatMap(report -> report.operators().values().stream())
+                .map(InstanceReport.Operator::lateLoss)
+                .filter(text -> !text.isEmpty())
+                .sorted()
+                .findFirst()
+                .map(text -> Finding.bad(Subject.ofApplication(application.id()), "records.late", text + "."));
     }
 
     /** Names a task of the first sub-topology that waits, because later ones often wait for that task. */

@@ -123,7 +123,7 @@ final class TopologyMap {
             busy += value(Metric.STEP_BUSY, step, load.busy());
             for (InstanceReport.Operator operator : load.operators()) {
                 for (Map.Entry<String, Long> cause : operator.dropped().entrySet()) {
-                    dropped += cause.getKey().equals(ApplicationState.DEAD_LETTER_CAUSE) ? 0 : cause.getValue();
+                    dropped += ApplicationState.SAVED_CAUSES.contains(cause.getKey()) ? 0 : cause.getValue();
                 }
             }
             stores.addAll(step.isOperator() ? step.stores() : List.of());

@@ -42,6 +42,15 @@ class FindingsTest {
     }
 
     @Test
+    void reportsLateRecordsWhileTheyAreTooMany() {
+        shop.lateLoss = "Half are late";
+        assertThat(shop.watch(10)).extracting(Finding::text).containsExactly("Half are late.");
+
+        shop.lateLoss = "";
+        assertThat(shop.watch(10)).isEmpty();
+    }
+
+    @Test
     void tellsMoreInputFromASlowerOperator() {
         shop.chargeMs = 2;
         shop.watch(60);

@@ -32,6 +32,7 @@ final class SimulatedShop {
     long clockShiftMs;
     int ordersPerSecond = 100;
     double chargeMs = 8;
+    String lateLoss = "";
     boolean isConsuming = true;
     boolean isReporting = true;
     String group = "billing";
@@ -104,7 +105,9 @@ final class SimulatedShop {
                 Map.of(),
                 "",
                 TOPOLOGY,
-                Map.of("charge", new InstanceReport.Operator(processed, (long) busyMs, 0, Map.of(), Map.of(), "")),
+                Map.of(
+                        "charge",
+                        new InstanceReport.Operator(processed, (long) busyMs, 0, Map.of(), Map.of(), "", lateLoss)),
                 List.of(new InstanceReport.Input("orders", 0, end - processed, lagMs)),
                 List.of());
         return new NodeReport(

@@ -48,10 +48,20 @@ final class ApplicationMetrics {
         Family dropped = page.counter(
                 "splashdam_operator_dropped_records_total",
                 "Records that the operator has dropped. The log has the first example.");
+        Family saved = page.counter(
+                "splashdam_operator_saved_records_total", "Late records that withLateRecords has received.");
         for (DroppedRecords each : app.context().metrics().drops().all()) {
-            dropped.add(
-                    each.count(),
-                    labels("operator", each.operator(), "cause", each.cause().id()));
+            if (each.cause() == DroppedRecords.Cause.SAVED_LATE) {
+                saved.add(each.count(), labels("operator", each.operator()));
+            } else {
+                dropped.add(
+                        each.count(),
+                        labels(
+                                "operator",
+                                each.operator(),
+                                "cause",
+                                each.cause().id()));
+            }
         }
         lags();
         meter.tasks().forEach(this::task);

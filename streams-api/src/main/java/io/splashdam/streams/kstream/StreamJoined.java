@@ -255,7 +255,7 @@ public class StreamJoined<K, V1, V2> {
 
     /**
      * Writes the records that are too late to be joined to a topic, which must exist, within the same commit. They
-     * have the headers of {@link io.splashdam.streams.engine.operator.LateRecords}. Kafka Streams does not have this method.
+     * give no results, and have the headers of {@link io.splashdam.streams.engine.operator.LateRecords}. Kafka Streams does not have this method.
      */
     public StreamJoined<K, V1, V2> withLateRecords(String topic) {
         return new StreamJoined<>(

@@ -7,6 +7,18 @@ package io.splashdam.streams.kstream;
  */
 public interface TimeWindowedCogroupedKStream<K, A> {
     /**
+     * Writes the records for closed windows to a topic, which must exist, within the same commit. Each has the serdes of
+     * its stream, and the headers of {@link io.splashdam.streams.engine.operator.LateRecords}. Kafka Streams does not have this method.
+     *
+     * <pre>{@code
+     * windowed.withLateRecords("late")
+     * }</pre>
+     */
+    default TimeWindowedCogroupedKStream<K, A> withLateRecords(String topic) {
+        throw AdditionalOperators.notImplemented(this, "withLateRecords");
+    }
+
+    /**
      * Aggregates the records of each key and window. The initializer returns the first aggregate.
      *
      * <pre>{@code

@@ -66,7 +66,7 @@ function Details({ application, isChosen, diagnosis, frames, inputs, stores, top
   </aside>`
 }
 
-const labelOf = cause => cause === 'dead_letter' ? 'Dead letters' : `Dropped: ${cause.replaceAll('_', ' ')}`
+const labelOf = cause => ({ dead_letter: 'Dead letters', saved_late: 'Saved as late' })[cause] ?? `Dropped: ${cause.replaceAll('_', ' ')}`
 
 function Backlog({ inputs, isWaiting }) {
   const worst = inputs.reduce((a, b) => b.lag > a.lag ? b : a)

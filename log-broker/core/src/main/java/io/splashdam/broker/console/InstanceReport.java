@@ -76,6 +76,7 @@ public record InstanceReport(
      * @param frames how often recent samples of a slow node have found each frame of the application's code, such as
      *     {@code CardClient.send(CardClient.java:58)}
      * @param stuck describes a call that has not returned for seconds, or is empty
+     * @param lateLoss describes the records that were dropped as late if they are too many, or is empty
      */
     public record Operator(
             long records,
@@ -83,7 +84,8 @@ public record InstanceReport(
             long errors,
             Map<String, Long> dropped,
             Map<String, Integer> frames,
-            String stuck) {}
+            String stuck,
+            String lateLoss) {}
 
     /** Holds the records of a partition that have not been processed, and for how long the first has been waiting. */
     public record Input(String topic, int partition, long lag, long lagMs) {}

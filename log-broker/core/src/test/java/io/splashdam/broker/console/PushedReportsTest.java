@@ -35,7 +35,7 @@ class PushedReportsTest {
                             List.of("store"),
                             "to",
                             "App.java:1")),
-                    Map.of("out", new Operator(4, 5, -1, Map.of("late", 6L), Map.of("frame", 7), "stuck")),
+                    Map.of("out", new Operator(4, 5, -1, Map.of("late", 6L), Map.of("frame", 7), "stuck", "late")),
                     List.of(new Input("topic", 8, 9, 10)),
                     List.of(new Task(
                             "0_0",
@@ -68,6 +68,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports2 -1360646349");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports3 879729629");
     }
 }

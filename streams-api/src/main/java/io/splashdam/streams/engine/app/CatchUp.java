@@ -26,7 +26,7 @@ public record CatchUp(Lifecycle app) {
     /** Implements {@link KafkaStreams#awaitCaughtUp}. */
     public boolean await(Duration timeout) throws InterruptedException {
         long deadlineNs = Lifecycle.deadlineNs(timeout);
-        if (!app.awaitPrepared(deadlineNs) || !app.started().isPlanned()) {
+        if (!awaitPlanned(deadlineNs)) {
             return false;
         }
         ProcessorTopology resolved = app.started().checkTopics();
@@ -93,7 +93,14 @@ public record CatchUp(Lifecycle app) {
 
     /** Implements {@link KafkaStreams#endInput}. */
     public boolean endInput(Duration timeout) throws InterruptedException {
-        return !hasStopped() && app.started().endInput(app, timeout) && !hasStopped();
+        return !hasStopped()
+                && awaitPlanned(Lifecycle.deadlineNs(timeout))
+                && app.started().endInput(app, timeout)
+                && !hasStopped();
+    }
+
+    private boolean awaitPlanned(long deadlineNs) throws InterruptedException {
+        return app.awaitPrepared(deadlineNs) && app.started().isPlanned();
     }
 
     private boolean hasStopped() {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.runtime.EndMarks;
 import io.splashdam.streams.engine.runtime.Engine;
 import io.splashdam.streams.engine.runtime.GroupLayout;
@@ -35,6 +36,7 @@ public final class EndOfInput {
     private static final long CHECK_MS = 50;
 
     private final Lifecycle app;
+    private final boolean keepsWindows;
 
     private final List<Step> steps = new ArrayList<>();
     // The results of the current step, one for each thread.
@@ -44,7 +46,7 @@ public final class EndOfInput {
     private String reported = "";
 
     /**
-     * @param number the place of the node in its sub-topology, from 1
+     * @param number the {@linkplain EndMarks mark} of the node
      * @param isAwaited true if the node releases records by the wall clock, and windows must not close before that
      */
     private record Step(Predicate<TaskId> tasks, String node, int number, boolean isAwaited) {
@@ -62,6 +64,8 @@ public final class EndOfInput {
      */
     public EndOfInput(Lifecycle app, List<SubTopology> parts, Predicate<SinkNode> leadsToWindows) {
         this.app = app;
+        AppSettings settings = app.context().settings();
+        this.keepsWindows = settings.isOn("backfill") && settings.isOn("backfill.keep.windows");
         Upstream upstream = new Upstream(app.started().topology());
         List<String> awaited = upstream.delaysBeforeWindows(leadsToWindows);
         for (SubTopology part : upstream.writersFirst(parts)) {
@@ -69,7 +73,7 @@ public final class EndOfInput {
                 if (part.nodes().get(i) instanceof ProcessorNode node
                         && !node.stores().isEmpty()) {
                     for (Predicate<TaskId> tasks : inTurns(part.id(), node.name())) {
-                        steps.add(new Step(tasks, node.name(), i + 1, awaited.contains(node.name())));
+                        steps.add(new Step(tasks, node.name(), EndMarks.of(i + 1, keepsWindows), awaited.contains(node.name())));
                     }
                 }
             }
@@ -107,7 +111,7 @@ public final class EndOfInput {
                         && EndMarks.areAllSet(
                                 app.context().logClient(),
                                 app.context().applicationId(),
-                                app.started().topology().sourceTopics())) {
+                                app.started().topology().sourceTopics(), EndMarks.ofAll(keepsWindows))) {
                     break;
                 }
                 pause("the active instance has not ended its input. Each instance has to call endInput");
@@ -127,7 +131,7 @@ public final class EndOfInput {
         }
         return onThreads(engine -> {
             // No node has an empty name, so this only commits the marks.
-            boolean isMarked = engine.endInput(layout.tasks(), "", EndMarks.ALL);
+            boolean isMarked = engine.endInput(layout.tasks(), "", EndMarks.ofAll(keepsWindows));
             engine.onInputEnded();
             return isMarked;
         });

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -112,6 +113,11 @@ public record InstanceContext(
 
     String applicationId() {
         return settings.applicationId();
+    }
+
+    /** Describes the late records that an operator has dropped, if they exceed {@code late.records.max.percent}. */
+    public Optional<String> lateLoss(String operator, long received) {
+        return metrics.drops().lateLoss(operator, received, settings.maxLatePercent());
     }
 
     Exchange exchange() {

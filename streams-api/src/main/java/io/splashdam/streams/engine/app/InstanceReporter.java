@@ -117,7 +117,8 @@ public final class InstanceReporter {
                             sums.errors(),
                             dropped.getOrDefault(name, Map.of()),
                             frames.getOrDefault(name, Map.of()),
-                            stuck.getOrDefault(name, "")));
+                            stuck.getOrDefault(name, ""),
+                            context.lateLoss(name, sums.records()).orElse("")));
         }
         return operators;
     }

@@ -230,6 +230,10 @@ public final class Lifecycle {
     private void onPrepared(@Nullable Throwable cause) {
         boolean isStarting;
         synchronized (this) {
+            if (cause != null) {
+                // Those who wait for the start must find its failure.
+                recordFailure(cause);
+            }
             isPreparing = false;
             notifyAll();
             isStarting = cause == null && state() == State.REBALANCING;
@@ -473,6 +477,11 @@ public final class Lifecycle {
     /** Implements {@link KafkaStreams#awaitEnd}. */
     public void awaitEnd() throws InterruptedException {
         await(State.NOT_RUNNING, ChronoUnit.FOREVER.getDuration());
+        throwIfFailed();
+    }
+
+    /** Throws a {@link StreamsException} whose cause is the {@link #failure}, if there is one. */
+    public void throwIfFailed() {
         Throwable cause = failure;
         if (cause != null) {
             throw new StreamsException(

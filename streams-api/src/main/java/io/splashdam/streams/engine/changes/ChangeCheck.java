@@ -111,6 +111,10 @@ public final class ChangeCheck {
      * @throws StartFailure if not
      */
     public static void expectOrder(AppSettings settings, OrderPlan order) {
+        if (settings.isOn("backfill") && !settings.text("processing.order").equals("time")) {
+            throw new StartFailure("backfill=true requires processing.order=time, but application "
+                    + settings.applicationId() + " has arrival; change one of these settings");
+        }
         if (!order.gaps().isEmpty() && settings.text("processing.order").equals("time")) {
             throw new StartFailure("The results of application " + settings.applicationId()
                     + " would depend on which task is faster, because "

@@ -84,7 +84,11 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
         TableRequirements demand = new TableRequirements();
         table.addTo(graph);
         String merge = merged(
-                given(named), store, keys, add -> Aggregate.of(table.kept(), demand, first::apply, add::apply, true));
+                given(named),
+                null,
+                store,
+                keys,
+                add -> Aggregate.of(table.kept(), demand, first::apply, add::apply, true));
         return new DslTable<>(
                 graph,
                 merge,
@@ -97,24 +101,25 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
     @Override
     public <W extends Window> TimeWindowedCogroupedKStream<K, A> windowedBy(Windows<W> windows) {
         Objects.requireNonNull(windows, "windows can't be null");
-        return new DslCogroupTimeWindows<>(this, new WindowCut.Fixed(windows));
+        return new DslCogroupTimeWindows<>(this, new WindowCut.Fixed(windows), null);
     }
 
     @Override
     public TimeWindowedCogroupedKStream<K, A> windowedBy(SlidingWindows windows) {
         Objects.requireNonNull(windows, "slidingWindows can't be null");
-        return new DslCogroupTimeWindows<>(this, new WindowCut.Sliding(windows));
+        return new DslCogroupTimeWindows<>(this, new WindowCut.Sliding(windows), null);
     }
 
     @Override
     public SessionWindowedCogroupedKStream<K, A> windowedBy(SessionWindows windows) {
         Objects.requireNonNull(windows, "sessionWindows can't be null");
-        return new DslCogroupSessions<>(this, new WindowCut.Sessions(windows));
+        return new DslCogroupSessions<>(this, new WindowCut.Sessions(windows), null);
     }
 
     /** Adds a windowed aggregation, whose operator for each stream is created by {@code fold}. */
     KTable<Windowed<K>, A> windowed(
             WindowCut windows,
+            @Nullable String lateTopic,
             @Nullable Named named,
             Materialized<K, A, ?> materialized,
             BiFunction<StoredWindows<K, A>, Aggregator<Object, @Nullable Object, @Nullable Object>, OperatorFactory>
@@ -125,15 +130,16 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
                 graph.storeName(materialized.named(), AGGREGATE),
                 keySerde(materialized),
                 materialized.valueSerde(),
-                new WindowedChanges(Emit.ON_WINDOW_UPDATE, new TableRequirements()));
+                new WindowedChanges(Emit.ON_WINDOW_UPDATE, new TableRequirements(), lateTopic != null));
         graph.builder().addStore(store.spec(), store.serdes());
-        String merge = merged(named, store.name(), store.keys(), add -> fold.apply(store, add));
+        String merge = merged(named, lateTopic, store.name(), store.keys(), add -> fold.apply(store, add));
         return store.table(graph, merge);
     }
 
     /** Adds an operator per stream, all with the store, and a node behind them, which is answered. */
     String merged(
             @Nullable Named named,
+            @Nullable String lateTopic,
             String store,
             @Nullable Serde<K> keys,
             Function<Aggregator<Object, @Nullable Object, @Nullable Object>, OperatorFactory> fold) {
@@ -142,15 +148,18 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
             parents.add(grouped.parent(store, keys));
         }
         List<String> nodes = new ArrayList<>();
-        for (Aggregator<Object, Object, Object> add : streams.values()) {
+        for (var stream : streams.entrySet()) {
             int number = nodes.size();
             String name = graph.name(named, "-cogroup-agg-" + number, AGGREGATE);
-            OperatorFactory folding =
-                    fold.apply((Aggregator<Object, @Nullable Object, @Nullable Object>) (Aggregator<?, ?, ?>) add);
+            OperatorFactory folding = fold.apply(
+                    (Aggregator<Object, @Nullable Object, @Nullable Object>) (Aggregator<?, ?, ?>) stream.getValue());
             boolean isLast = number == streams.size() - 1; // one of them hands the store's changes on at a commit
             graph.add(new ProcessorNode(
                     name, List.of(parents.get(number)), isLast ? folding : WithoutFlush.of(folding), List.of(store)));
             nodes.add(name);
+            if (lateTopic != null) {
+                stream.getKey().writeLate(name, lateTopic);
+            }
         }
         String merge = graph.name(named, "-cogroup-merge", "COGROUPKSTREAM-MERGE-");
         graph.add(new ProcessorNode(merge, nodes, PassThrough.factory(), List.of()));

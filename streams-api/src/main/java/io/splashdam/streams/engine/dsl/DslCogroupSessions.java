@@ -19,11 +19,17 @@ final class DslCogroupSessions<K, A> implements SessionWindowedCogroupedKStream<
 
     private final DslCogroup<K, A> cogrouped;
     private final WindowCut.Sessions windows;
+    private final @Nullable String lateTopic;
 
-    DslCogroupSessions(DslCogroup<K, A> cogrouped, WindowCut.Sessions windows) {
-
+    DslCogroupSessions(DslCogroup<K, A> cogrouped, WindowCut.Sessions windows, @Nullable String lateTopic) {
         this.cogrouped = cogrouped;
         this.windows = windows;
+        this.lateTopic = lateTopic;
+    }
+
+    @Override
+    public SessionWindowedCogroupedKStream<K, A> withLateRecords(String topic) {
+        return new DslCogroupSessions<>(cogrouped, windows, Objects.requireNonNull(topic, "topic can't be null"));
     }
 
     @Override
@@ -56,6 +62,7 @@ final class DslCogroupSessions<K, A> implements SessionWindowedCogroupedKStream<
         var merger = (Merger<Object, @Nullable Object>) (Merger<?, ?>) sessionMerger;
         return cogrouped.windowed(
                 windows,
+                lateTopic,
                 given(named),
                 materialized,
                 (store, add) -> windows.aggregate(

@@ -11,17 +11,24 @@ import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.TimeWindowedCogroupedKStream;
 import io.splashdam.streams.kstream.Windowed;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@link TimeWindowedCogroupedKStream} by adding nodes to the graph. Owned by the thread that builds the topology. */
 final class DslCogroupTimeWindows<K, A> implements TimeWindowedCogroupedKStream<K, A> {
 
     private final DslCogroup<K, A> cogrouped;
     private final WindowCut.ByStart windows;
+    private final @Nullable String lateTopic;
 
-    DslCogroupTimeWindows(DslCogroup<K, A> cogrouped, WindowCut.ByStart windows) {
-
+    DslCogroupTimeWindows(DslCogroup<K, A> cogrouped, WindowCut.ByStart windows, @Nullable String lateTopic) {
         this.cogrouped = cogrouped;
         this.windows = windows;
+        this.lateTopic = lateTopic;
+    }
+
+    @Override
+    public TimeWindowedCogroupedKStream<K, A> withLateRecords(String topic) {
+        return new DslCogroupTimeWindows<>(cogrouped, windows, Objects.requireNonNull(topic, "topic can't be null"));
     }
 
     @Override
@@ -47,6 +54,7 @@ final class DslCogroupTimeWindows<K, A> implements TimeWindowedCogroupedKStream<
         Objects.requireNonNull(materialized, "materialized can't be null");
         return cogrouped.windowed(
                 windows,
+                lateTopic,
                 given(named),
                 materialized,
                 (store, add) -> windows.aggregate(

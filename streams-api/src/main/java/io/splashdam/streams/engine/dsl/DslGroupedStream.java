@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.operator.table.Count;
 import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.time.Emit;
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.kstream.Aggregator;
 import io.splashdam.streams.kstream.CogroupedKStream;
@@ -217,6 +218,12 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
             graph.addProcessor(name, operator, PassThrough.factory());
             late.accept(new DslStream<>(graph, name, keySerde, valueSerde, false));
         }
+    }
+
+    /** Writes the late records of an operator to a topic. Unlike {@code to}, this changes no generated names. */
+    void writeLate(String operator, String topic) {
+        graph.add(new SinkNode(
+                operator + LateRecords.NODE_SUFFIX, List.of(operator), topic, keySerde, valueSerde, null, null));
     }
 
     Graph graph() {

@@ -120,8 +120,13 @@ final class StreamStreamJoins<K, V1, V2, R> {
         String waiting = (isLeftOuter || isRightOuter) && windows.waitsForMatches()
                 ? addWaiting(leftGenerated, keys, leftSide)
                 : null;
-        addBuffer(leftBuffer, left, leftSide);
-        addBuffer(rightBuffer, right, rightSide);
+        boolean isLateKept = how.lateTopic() != null;
+        var leftPlan =
+                new StreamStreamJoin.SideConfig(windows, true, isLeftOuter, leftSide, rightSide, waiting, isLateKept, joiner);
+        var rightPlan =
+                new StreamStreamJoin.SideConfig(windows, false, isRightOuter, leftSide, rightSide, waiting, isLateKept, joiner);
+        addBuffer(leftBuffer, left, leftPlan);
+        addBuffer(rightBuffer, right, rightPlan);
         addLate(leftBuffer, leftSide);
         addLate(rightBuffer, rightSide);
         String joinThis = how.named() != null ? how.named().name() + leftSuffix : leftGenerated;
@@ -129,12 +134,12 @@ final class StreamStreamJoins<K, V1, V2, R> {
         graph.add(new ProcessorNode(
                 joinThis,
                 List.of(leftBuffer),
-                StreamStreamJoin.of(plan(true, isLeftOuter, leftSide, rightSide, waiting)),
+                StreamStreamJoin.of(leftPlan),
                 waiting == null ? List.of(rightSide.store()) : List.of(rightSide.store(), waiting)));
         graph.add(new ProcessorNode(
                 joinOther,
                 List.of(rightBuffer),
-                StreamStreamJoin.of(plan(false, isRightOuter, leftSide, rightSide, waiting)),
+                StreamStreamJoin.of(rightPlan),
                 waiting == null ? List.of(leftSide.store()) : List.of(leftSide.store(), waiting)));
         graph.add(new ProcessorNode(merge, List.of(joinThis, joinOther), PassThrough.factory(), List.of()));
         graph.builder().join(merge, left, right);
@@ -150,9 +155,12 @@ final class StreamStreamJoins<K, V1, V2, R> {
         return merge;
     }
 
-    private void addBuffer(String name, String parent, JoinBuffer.Side side) {
+    private void addBuffer(String name, String parent, StreamStreamJoin.SideConfig side) {
         graph.add(new ProcessorNode(
-                name, List.of(parent), JoinBuffer.of(side, how.lateTopic() != null), List.of(side.store())));
+                name,
+                List.of(parent),
+                JoinBuffer.of(side),
+                List.of(side.mine().store())));
     }
 
     /**
@@ -249,10 +257,5 @@ final class StreamStreamJoins<K, V1, V2, R> {
                                 .withChangelogConfig(how.changelogConfig()),
                         StoreSerdes.ofBuffer(keys, left.valueSerde()));
         return name + "-store";
-    }
-
-    private StreamStreamJoin.SideConfig plan(
-            boolean isLeft, boolean isOuter, JoinBuffer.Side left, JoinBuffer.Side right, @Nullable String waiting) {
-        return new StreamStreamJoin.SideConfig(windows, isLeft, isOuter, left, right, waiting, joiner);
     }
 }

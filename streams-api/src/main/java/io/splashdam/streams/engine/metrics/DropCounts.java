@@ -1,21 +1,27 @@
 package io.splashdam.streams.engine.metrics;
 
 import io.splashdam.streams.DroppedRecords;
+import io.splashdam.streams.DroppedRecords.Cause;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * Counts the records that an instance has dropped, by operator and cause. The counts outlast its tasks and threads.
+ * Counts the records that an instance has dropped or saved, by operator and cause. The counts outlast its tasks and threads.
  * Thread-safe.
  */
 public final class DropCounts {
     private static final long REPORT_INTERVAL_MS = 10_000;
 
     private final List<Entry> entries = new CopyOnWriteArrayList<>();
+    private final Map<String, Lateness> lateness = new ConcurrentHashMap<>();
 
     private static final class Entry {
         final DroppedRecords first;
@@ -34,8 +40,7 @@ public final class DropCounts {
     }
 
     /** Returns the action that counts a record. The example is used only if no task has asked for this action before. */
-    public synchronized Runnable counter(
-            String operator, String label, DroppedRecords.Cause cause, Supplier<String> example) {
+    public synchronized Runnable counter(String operator, String label, Cause cause, Supplier<String> example) {
         for (Entry entry : entries) {
             if (entry.first.operator().equals(operator) && entry.first.cause() == cause) {
                 return entry.count::increment;
@@ -52,6 +57,32 @@ public final class DropCounts {
                 .map(Entry::current)
                 .filter(dropped -> dropped.count() > 0)
                 .toList();
+    }
+
+    public Lateness lateness(String operator) {
+        return lateness.computeIfAbsent(operator, any -> new Lateness());
+    }
+
+    /** Describes the records that an operator has dropped as late, if they exceed a share of those that it has received. */
+    public Optional<String> lateLoss(String operator, long received, double maxPercent) {
+        List<DroppedRecords> late = all().stream()
+                .filter(each -> each.operator().equals(operator))
+                .filter(each -> each.cause() == Cause.LATE || each.cause() == Cause.LATE_PARTITION_BEHIND)
+                .toList();
+        long count = late.stream().mapToLong(DroppedRecords::count).sum();
+        double percent = Math.min(100, 100.0 * count / Math.max(1, received));
+        if (percent <= maxPercent) {
+            return Optional.empty();
+        }
+        return Optional.of(String.format(
+                Locale.ROOT,
+                "Operator %s has dropped %,d of %,d records as late (%.1f %%; late.records.max.percent=%s). %s",
+                late.get(0).label(),
+                count,
+                received,
+                percent,
+                maxPercent,
+                lateness(operator).advice()));
     }
 
     /**

@@ -56,6 +56,15 @@ public final class TaskMeter {
         return meter;
     }
 
+    /** Returns the sum of the records that the nodes have received. */
+    public long records() {
+        long sum = 0;
+        for (OperatorMeter each : operators) {
+            sum += each.records;
+        }
+        return sum;
+    }
+
     public void setStores(List<RawStore> opened) {
         stores = opened;
     }

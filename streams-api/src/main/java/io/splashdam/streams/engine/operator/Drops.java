@@ -68,6 +68,11 @@ public final class Drops {
         counter.run();
     }
 
+    /** Notes the grace period that a dropped record would have needed. */
+    void addLateness(long neededGraceMs) {
+        counts.lateness(node).add(neededGraceMs);
+    }
+
     private static String position(@Nullable Origin origin, long timestampMs) {
         TopicPartition read = origin == null ? null : origin.read();
         String place = origin == null || read == null

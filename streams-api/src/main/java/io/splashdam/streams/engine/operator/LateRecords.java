@@ -43,15 +43,18 @@ public final class LateRecords {
     private final PartitionTimes partitionTimes = new PartitionTimes();
     private final Output output;
     private final boolean isForwarded;
+    private final long graceMs;
+    private long firstEndMs;
     private long startMs;
     private long endMs;
     private boolean isMissed;
 
-    private LateRecords(OperatorContext context, boolean isForwarded) {
+    private LateRecords(OperatorContext context, boolean isForwarded, long graceMs) {
         this.drops = context.drops();
         this.usesWatermarks = context.progress().usesWatermarks();
         this.output = context.output();
         this.isForwarded = isForwarded;
+        this.graceMs = graceMs;
         if (isForwarded) {
             output.excludeChild(context.name() + NODE_SUFFIX);
         }
@@ -63,13 +66,14 @@ public final class LateRecords {
      * @param isForwarded true if late records are forwarded to the node with the operator's name and {@link
      *     #NODE_SUFFIX}
      */
-    public static LateRecords of(OperatorContext context, boolean isForwarded) {
-        return new LateRecords(context, isForwarded);
+    public static LateRecords of(OperatorContext context, boolean isForwarded, long graceMs) {
+        return new LateRecords(context, isForwarded, graceMs);
     }
 
     /** Notes that the current record arrived too late for a window. */
     public void addMissedWindow(long windowStartMs, long windowEndMs) {
         drops.addToMetric();
+        firstEndMs = isMissed ? Math.min(firstEndMs, windowEndMs) : windowEndMs;
         isMissed = true;
         startMs = windowStartMs;
         endMs = windowEndMs;
@@ -93,12 +97,17 @@ public final class LateRecords {
             headers.add(header(WINDOW_END, endMs));
             headers.add(header(CLOSED_UP_TO, closedUpToMs));
             output.forwardToExcluded(in.withHeaders(headers));
+            drops.report(Cause.SAVED_LATE, origin, in.timestampMs(), () -> details(streamTimeMs, null, null));
         } else if (isMissed) {
             long closingMs = endMs + (streamTimeMs - closedUpToMs);
             TopicPartition ahead = read == null || isTaken ? null : partitionTimes.aheadAt(closingMs);
             Cause cause =
                     isTaken ? Cause.LATE_FOR_SOME_WINDOWS : ahead != null ? Cause.LATE_PARTITION_BEHIND : Cause.LATE;
             drops.report(cause, origin, in.timestampMs(), () -> details(streamTimeMs, read, ahead));
+            // Otherwise another stream of a cogroup has closed the window, at an unknown time.
+            if (!isTaken && firstEndMs <= closedUpToMs) {
+                drops.addLateness(graceMs + closedUpToMs - firstEndMs + 1);
+            }
         }
         isMissed = false;
     }

@@ -2,6 +2,9 @@ package io.splashdam.streams.engine.operator;
 
 /** Processes the records of one node of a topology. Owned by the task's thread. */
 public interface Operator {
+    /** About this many records are forwarded at {@link #nextClosingMs}. Smaller steps would open too many cursors. */
+    int CLOSING_STEP_RECORDS = 2_000;
+
     /** Processes a record, and forwards each result as soon as it exists. */
     void process(Row in);
 
@@ -34,6 +37,14 @@ public interface Operator {
      */
     default boolean endInput() {
         return false;
+    }
+
+    /**
+     * Returns a watermark at which {@link #onWatermark} forwards the oldest of the held records, or {@code Long.MAX_VALUE}
+     * if few are left. It is greater than all watermarks so far. A backfill uses it to close its windows in steps.
+     */
+    default long nextClosingMs() {
+        return Long.MAX_VALUE;
     }
 
     /** Releases all resources. Called once, when the task is closed. */

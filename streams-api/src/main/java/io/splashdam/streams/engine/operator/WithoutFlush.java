@@ -42,6 +42,11 @@ public final class WithoutFlush implements Operator {
     }
 
     @Override
+    public long nextClosingMs() {
+        return operator.nextClosingMs();
+    }
+
+    @Override
     public boolean endInput() {
         return operator.endInput();
     }

@@ -125,6 +125,11 @@ final class WrappedOperator implements Operator {
     }
 
     @Override
+    public long nextClosingMs() {
+        return operator.nextClosingMs();
+    }
+
+    @Override
     public boolean endInput() {
         return ask(operator::endInput);
     }

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
  * was notified, in the metadata of each offset of the task. The first record after the end removes it.
  */
 public final class EndMarks {
-    /** The mark of an elected instance that has notified all operators. Its tasks behind exchanges have no offsets. */
-    public static final int ALL = Integer.MAX_VALUE;
+    /** The marks of one kind of end span this range. */
+    private static final int MAX_OPERATORS = 1_000_000;
 
     static final String ENTRY = CommitMetadata.OF_INPUT + "end";
 
@@ -35,14 +35,28 @@ public final class EndMarks {
                 .forEach((input, text) -> marks.put(input, of(CommitMetadata.decode(text))));
     }
 
-    /** Returns true if all offsets of some topics have the mark {@link #ALL}. */
-    public static boolean areAllSet(LogClient logClient, String applicationId, Collection<String> topics) {
+    /**
+     * Returns the mark of an operator. An end that keeps windows open has lower marks, so that another end can follow it.
+     *
+     * @param operator its place in the sub-topology, from 1
+     */
+    public static int of(int operator, boolean keepsWindows) {
+        return keepsWindows ? operator : MAX_OPERATORS + operator;
+    }
+
+    /** Returns the mark of an elected instance that has notified all operators. Its tasks behind exchanges have no offsets. */
+    public static int ofAll(boolean keepsWindows) {
+        return of(MAX_OPERATORS, keepsWindows);
+    }
+
+    /** Returns true if all offsets of some topics have reached a mark. */
+    public static boolean areAllSet(LogClient logClient, String applicationId, Collection<String> topics, int mark) {
         Set<TopicPartition> inputs =
                 new HashSet<>(logClient.committedOffsets(applicationId).keySet());
         inputs.removeIf(input -> !topics.contains(input.topic()));
         return !inputs.isEmpty()
                 && logClient.committedMetadata(applicationId, inputs).values().stream()
-                        .allMatch(text -> of(CommitMetadata.decode(text)) == ALL);
+                        .allMatch(text -> of(CommitMetadata.decode(text)) >= mark);
     }
 
     static long of(CommitMetadata metadata) {

@@ -320,6 +320,11 @@ public final class Engine implements AutoCloseable {
         return tasks.stream().anyMatch(wiring::has);
     }
 
+    /** Returns true if the last call of {@code endInput} has closed only the oldest windows of a backfill, and has to be repeated. */
+    boolean isEndUnfinished() {
+        return taskRunner.isEndUnfinished();
+    }
+
     /** Commits, and returns true if a node still holds records in any task. */
     public boolean holdsRecords(String node) {
         commitIfNeeded();

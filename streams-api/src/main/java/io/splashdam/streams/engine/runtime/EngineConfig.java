@@ -111,6 +111,20 @@ public record EngineConfig(
         return number("timestamp.ahead.max.ms", DEFAULT_MAX_AHEAD_MS);
     }
 
+    /** Returns {@code backfill}: only the end of the input closes windows. */
+    public boolean isBackfill() {
+        return isOn("backfill");
+    }
+
+    /** Returns true if the end of a backfill leaves the latest windows open. */
+    public boolean keepsWindows() {
+        return isBackfill() && isOn("backfill.keep.windows");
+    }
+
+    private boolean isOn(String key) {
+        return Boolean.parseBoolean(String.valueOf(serdes.appConfigs().get(key)).trim());
+    }
+
     /** Returns {@code exchange.buffer.bytes}: the memory of a thread for records that wait for other writers. */
     public long maxWaitingBytes() {
         return number("exchange.buffer.bytes", DEFAULT_WAITING_BYTES);

@@ -344,8 +344,10 @@ public final class StreamThread {
         EndInputRequest request = endInputRequest;
         if (request != null && isRunningAllTasks && !tasks.isStandby() && tasks.canCommit()) {
             boolean hasChanged = request.step().test(engine);
-            endInputRequest = null;
-            request.done().complete(hasChanged);
+            if (!engine.isEndUnfinished()) {
+                endInputRequest = null;
+                request.done().complete(hasChanged);
+            }
         }
     }
 

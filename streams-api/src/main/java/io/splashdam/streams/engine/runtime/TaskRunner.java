@@ -47,6 +47,7 @@ final class TaskRunner {
     private boolean hasUncommitted;
     private long nowMs;
     private long sentMs;
+    private boolean isEndUnfinished;
     private long renewedMs;
 
     private volatile Map<TaskId, Long> idlingSinceMs = Map.of();
@@ -176,9 +177,10 @@ final class TaskRunner {
     /** See {@link Engine#endInput}. */
     boolean endInput(Predicate<TaskId> isEnding, String node) {
         boolean hasChanged = false;
+        isEndUnfinished = false;
         try {
             for (Task task : upstreamFirst) {
-                if (isEnding.test(task.id()) && endInput(task, node)) {
+                if (!isEndUnfinished && isEnding.test(task.id()) && endInput(task, node)) {
                     localPartitions.drain();
                     hasChanged = true;
                 }
@@ -203,7 +205,21 @@ final class TaskRunner {
                     .successor());
             renewOffsets();
         }
-        return task.endInput(node);
+        if (!task.clock().isStopped(node)) {
+            return !config.keepsWindows() && task.endInput(node);
+        }
+        // The times of the operators are committed with the offsets.
+        renewOffsets();
+        isEndUnfinished = !task.closeOldWindows(node, config.keepsWindows());
+        if (!isEndUnfinished && !config.keepsWindows()) {
+            task.endInput(node);
+        }
+        return true;
+    }
+
+    /** See {@link Engine#isEndUnfinished}. */
+    boolean isEndUnfinished() {
+        return isEndUnfinished;
     }
 
     /** Notifies an operator in those of the tasks that have not done so, and sets their {@link EndMarks}. */
@@ -215,7 +231,7 @@ final class TaskRunner {
                 .collect(Collectors.toSet());
         hasUncommitted |= endInput(ending::contains, node) || !ending.isEmpty();
         for (InputQueue queue : wiring.queues().values()) {
-            if (ending.contains(queue.task().id())) {
+            if (!isEndUnfinished && ending.contains(queue.task().id())) {
                 queue.setEndMark(number);
                 flow.nextOffsets().put(queue.partition(), queue.position());
             }

@@ -130,7 +130,10 @@ final class TaskWiring {
                 nowMs,
                 turn,
                 new TaskOrder(
-                        order(), sequencer(part), order().isOrdered(part.id()) ? reading::isFuture : any -> false));
+                        order(),
+                        sequencer(part),
+                        order().isOrdered(part.id()) ? reading::isFuture : any -> false,
+                        config.isBackfill()));
         Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
         tasks.put(task.id(), task);
         metrics.add(task, part, this::logTopic);

@@ -160,6 +160,11 @@ public final class AppSettings {
         return ((Number) Objects.requireNonNull(values.get(key), key)).longValue();
     }
 
+    /** Returns {@code late.records.max.percent}. */
+    public double maxLatePercent() {
+        return (Double) Objects.requireNonNull(values.get("late.records.max.percent"));
+    }
+
     /** Returns a defined setting of the type {@code BOOLEAN}. */
     public boolean isOn(String key) {
         return (Boolean) Objects.requireNonNull(values.get(key), key);

@@ -13,6 +13,11 @@ import org.apache.kafka.common.config.ConfigDef.ValidString;
 final class OwnSettings extends SettingTable {
     OwnSettings() {
         in(Scope.APPLICATION);
+        define("backfill", Type.BOOLEAN, false)
+                .means(
+                        "Only the end of the input closes windows, so that [input in any order](late-records.md#backfill) gives exact results.");
+        define("backfill.keep.windows", Type.BOOLEAN, false)
+                .means("The end of a backfill closes only the windows that an ordinary run would have closed.");
         define("commit.idle.interval.ms", Type.LONG, -1L, atLeast(-1))
                 .means("The time between commits when all input has been read. With -1 it is a given"
                         + " `commit.interval.ms`. Otherwise an application that runs exactly once has 0 on a single embedded node and 10"
@@ -30,6 +35,10 @@ final class OwnSettings extends SettingTable {
         define("exchange.buffer.bytes", Type.LONG, EngineConfig.DEFAULT_WAITING_BYTES, atLeast(1))
                 .means("The memory of a thread for records that [wait for a slower writer](time.md#what-it-costs)."
                         + " Further ones are read from the log again.");
+        define("late.records.max.percent", Type.DOUBLE, 1.0, ConfigDef.Range.between(0, 100))
+                .means(
+                        "If an operator drops a greater share of its records as [late](late-records.md), the console shows a finding,"
+                                + " and `run --exit-at-end` fails.");
         define("ordered.topics", Type.LIST, "")
                 .means(
                         "Output topics that keep the [order](time.md#the-rule) for applications that are started separately."

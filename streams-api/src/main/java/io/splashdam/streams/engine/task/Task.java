@@ -41,6 +41,9 @@ public final class Task implements TimedTask, AutoCloseable {
     /** Well below the default of {@code message.timestamp.after.max.ms}, which is one hour. */
     private static final long MAX_CHANGE_AHEAD_MS = 600_000;
 
+    /** The end of a backfill commits when the operators of a task have received this many records. */
+    private static final int MAX_CLOSING_RECORDS = 20_000;
+
     private final TaskId id;
     private final Map<String, TaskInput> sources;
 
@@ -247,6 +250,30 @@ public final class Task implements TimedTask, AutoCloseable {
      */
     public boolean endInput(String node) {
         return call(node, Operator::endInput);
+    }
+
+    /**
+     * Closes the oldest windows of an operator whose clock a backfill has stopped. Returns false if there are more, so that
+     * one commit does not get the results of the whole backfill.
+     *
+     * @param keepsWindows true to end at the time that an ordinary run would have reached
+     * @throws OperatorFailure if the user's code throws an exception
+     */
+    public boolean closeOldWindows(String node, boolean keepsWindows) {
+        long endMs = keepsWindows ? clock.of(node).dueMs() : Long.MAX_VALUE;
+        long limit = meter.records() + MAX_CLOSING_RECORDS;
+        return call(node, operator -> {
+            for (long nextMs = operator.nextClosingMs(); nextMs >= 0 && nextMs < endMs; nextMs = operator.nextClosingMs()) {
+                if (meter.records() >= limit) {
+                    return false;
+                }
+                operator.onWatermark(nextMs);
+            }
+            if (keepsWindows && endMs >= 0) {
+                operator.onWatermark(endMs);
+            }
+            return true;
+        });
     }
 
     /** Calls an operator between records. Those without state have nothing to do then, and may be running on a worker. */

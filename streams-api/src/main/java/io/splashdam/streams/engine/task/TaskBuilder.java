@@ -34,6 +34,7 @@ import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import io.splashdam.streams.errors.ExceptionHandlers;
@@ -327,12 +328,15 @@ public final class TaskBuilder {
         if (!(node.operator() instanceof OperatorFactory factory)) {
             throw new TopologyException("processor " + node.name() + " has no operator");
         }
-        if (stores != null && order.isOrdered(part.id())) {
+        if (stores != null && (order.isOrdered(part.id()) || isOrderOfTime())) {
             node.stores().stream()
                     .filter(name ->
                             part.stores().stream().anyMatch(spec -> spec.name().equals(name)))
                     .forEach(name ->
                             stores.store(name).setClock(taskProgress.clock().of(node.name())::timeOf));
+        }
+        if (environment.order().isBackfill() && node.stores().stream().anyMatch(this::closesByTime)) {
+            taskProgress.clock().of(node.name()).stop(taskProgress.operatorTimes());
         }
         return meter.of(node.name()).call(() -> factory.create(new Context(node, stores)));
     }
@@ -372,10 +376,21 @@ public final class TaskBuilder {
         return operator;
     }
 
+    /** A test driver needs no plan for this order, but its operators must give the same results. */
+    private boolean isOrderOfTime() {
+        return TaskOrder.isByTime(environment.serdes().appConfigs());
+    }
+
+    /** Returns true for a store with windows, or with records that event time releases. */
+    private boolean closesByTime(String store) {
+        StoreSerdes meaning = topology.storeSerdes(store);
+        return !meaning.windows().isEmpty() || meaning.release() == StoreSerdes.Release.BY_EVENT_TIME;
+    }
+
     /** A reader waits only for the writers that the plan knows. */
     private void expectNoOrderedReader(SinkNode sink, String topic) {
         // With watermarks, an application has a plan although it has given up the order.
-        if ("arrival".equals(environment.serdes().appConfigs().get("processing.order"))) {
+        if (!isOrderOfTime()) {
             return;
         }
         order.orderedReader(part.id(), topic).ifPresent(reader -> {

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.topology.Profile;
+import java.util.Map;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Sequencer;
 import java.util.function.LongPredicate;
@@ -9,10 +11,19 @@ import java.util.function.LongPredicate;
  *
  * @param sequencer is shared by all tasks that exchange records in memory
  * @param isFuture returns true for a timestamp that must not advance the time
+ * @param isBackfill true if only the end of the input closes windows
  */
-public record TaskOrder(OrderPlan plan, Sequencer sequencer, LongPredicate isFuture) {
+public record TaskOrder(OrderPlan plan, Sequencer sequencer, LongPredicate isFuture, boolean isBackfill) {
+    /** Returns true if the settings of an application or a test driver have {@code processing.order=time}. */
+    public static boolean isByTime(Map<String, ?> settings) {
+        Object given = settings.get("processing.order");
+        return given == null
+                ? !Profile.isKafkaStreams()
+                : given.toString().trim().equals("time");
+    }
+
     /** Returns the order of a task that takes its records as they come. */
     public static TaskOrder none() {
-        return new TaskOrder(OrderPlan.ARRIVAL, new Sequencer(), any -> false);
+        return new TaskOrder(OrderPlan.ARRIVAL, new Sequencer(), any -> false, false);
     }
 }

@@ -36,20 +36,46 @@ public final class EventClock {
     /** The last watermark that the operator has received. */
     long timeMs = WatermarkInput.NONE;
 
+    private boolean isStopped;
+
+    /** The greatest timestamp that has not advanced the time, because the clock is stopped. */
+    private long latestMs = WatermarkInput.NONE;
+
     EventClock(String node, boolean usesWatermarks, LongPredicate isFuture) {
         this.node = node;
         this.usesWatermarks = usesWatermarks;
         this.isFuture = isFuture;
     }
 
-    /** Returns true if a timestamp advances no time, whatever is held. */
-    public boolean ignores(long timestampMs) {
-        return isFuture.test(timestampMs);
+    /** Lets neither records nor watermarks advance the time. */
+    public void stop(OperatorTimes kept) {
+        isStopped = true;
+        kept.keep(node + " stopped", () -> latestMs, timeMs -> latestMs = Math.max(latestMs, timeMs));
+    }
+
+    public boolean isStopped() {
+        return isStopped;
+    }
+
+    /** Returns the time that a stopped clock would have if it ran. */
+    public long dueMs() {
+        return Math.min(usesWatermarks ? watermarkMs : latestMs, heldBeforeMs);
+    }
+
+    /** Returns true if a timestamp may advance the time, unless records are held. A stopped clock only notes it. */
+    public boolean admits(long timestampMs) {
+        if (isFuture.test(timestampMs)) {
+            return false;
+        }
+        if (isStopped) {
+            latestMs = Math.max(latestMs, timestampMs);
+        }
+        return !isStopped;
     }
 
     /** Returns the time to which a timestamp may advance the node, or -1. */
     public long timeOf(long timestampMs) {
-        return ignores(timestampMs) ? WatermarkInput.NONE : Math.min(timestampMs, heldBeforeMs);
+        return admits(timestampMs) ? Math.min(timestampMs, heldBeforeMs) : WatermarkInput.NONE;
     }
 
     /** Returns the stream time of an operator after it has received a record. With watermarks it does not change. */

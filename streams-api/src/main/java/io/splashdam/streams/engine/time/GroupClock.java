@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import java.util.Collection;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -30,6 +31,9 @@ public final class GroupClock {
     private final List<Output> outputs = new ArrayList<>();
     private long logicalTimeMs = Long.MIN_VALUE;
     private long committedAtMs;
+
+    /** A hold needs a further pass over the tasks for each topic that leads back to an earlier task. */
+    private int passes = 1;
 
     private record Output(long key, TimedTask task, EventClock sink) {}
 
@@ -79,6 +83,7 @@ public final class GroupClock {
                 .map(SinkNode::name)
                 .forEach(sink -> sinks.add(task.clock().of(sink))));
         LongSupplier held = () -> oldestHeldMs(sinks);
+        passes += leadsBack(topic, tasks.values()) ? 1 : 0;
         tasks.forEach((task, part) -> {
             for (SourceNode source : part.sources()) {
                 if (source.topics().contains(topic)) {
@@ -89,6 +94,12 @@ public final class GroupClock {
                 }
             }
         });
+    }
+
+    private static boolean leadsBack(String topic, Collection<SubTopology> upstreamFirst) {
+        return upstreamFirst.stream()
+                .dropWhile(part -> part.sources().stream().noneMatch(source -> source.topics().contains(topic)))
+                .anyMatch(part -> part.sinks().stream().anyMatch(sink -> sink.topic().equals(topic)));
     }
 
     private static long oldestHeldMs(List<EventClock> sinks) {
@@ -128,11 +139,13 @@ public final class GroupClock {
             beforeExchanges.get(i).update();
         }
         boolean hasForwarded = false;
+        for (int pass = 0; pass < passes; pass++) {
         for (int i = 0; i < upstreamFirst.size(); i++) {
             if (upstreamFirst.get(i).advanceClocks(Math.max(-1, upToMs))) {
                 hasForwarded = true;
                 drainExchanges.run();
             }
+        }
         }
         return hasForwarded;
     }

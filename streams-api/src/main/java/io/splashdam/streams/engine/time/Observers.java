@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
@@ -22,6 +23,7 @@ final class Observers {
     private final PipelineGraph graph;
     private final Map<Node, TopologyNode> nodes = new HashMap<>();
     private final Set<Node> ordered;
+    private final Set<Node> beforeStreamJoins;
 
     private record Node(Part part, String name) {
         String label() {
@@ -38,6 +40,12 @@ final class Observers {
                 nodes.keySet().stream().filter(this::observes).toList(),
                 node -> Stream.of(before(node), writersOfStores(node), clockSources(node))
                         .flatMap(each -> each));
+        this.beforeStreamJoins = PipelineGraph.reach(
+                nodes.keySet().stream()
+                        .filter(this::joinsStreams)
+                        .flatMap(this::before)
+                        .toList(),
+                this::before);
     }
 
     boolean needsOrder(Part part, String node) {
@@ -55,6 +63,18 @@ final class Observers {
     boolean releasesToObservers(Part part, String node) {
         return releasesByEventTime(new Node(part, node))
                 && part.subTopology().childrenOf(node).stream().anyMatch(child -> needsOrder(part, child.name()));
+    }
+
+    /** Returns true if a node holds records until event time releases them, and they reach a join of two streams. */
+    boolean releasesToStreamJoin(Part part, String node) {
+        return beforeStreamJoins.contains(new Node(part, node)) && releasesByEventTime(new Node(part, node));
+    }
+
+    private boolean joinsStreams(Node node) {
+        ProcessorTopology topology = node.part.application().topology();
+        return stores(node)
+                .anyMatch(store -> store.shape().retainsDuplicates()
+                        && !topology.storeSerdes(store.name()).windows().isEmpty());
     }
 
     /** Describes the joins with a table whose records are released at a moment that the input does not determine. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.topology.TopologyNode;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -240,13 +241,21 @@ public final class OrderPlan {
         }
     }
 
-    /** Returns true if a part has watermarks, or a delay or retry whose records later operators wait for. */
+    /** Returns true if a part has watermarks, or a node whose records later operators wait for. */
     public boolean limitsTime(Part part) {
         return part.subTopology().sources().stream().anyMatch(source -> source.watermarks() != null)
-                || part.subTopology().nodes().stream()
-                        .anyMatch(node -> node instanceof ProcessorNode processor
-                                && processor.operator().orderUse() == OrderUse.DELAYS
-                                && observers.needsOrder(part, node.name()));
+                || part.subTopology().nodes().stream().anyMatch(node -> holdsStreamTime(part, node));
+    }
+
+    /**
+     * Returns true if stream time waits for the records that a node holds. It waits for those that event time releases only
+     * before a join of two streams, which would delete their partners (ADR 99).
+     */
+    boolean holdsStreamTime(Part part, TopologyNode node) {
+        return node instanceof ProcessorNode processor
+                && (processor.operator().orderUse() == OrderUse.DELAYS
+                        ? observers.needsOrder(part, node.name())
+                        : observers.releasesToStreamJoin(part, node.name()));
     }
 
     public PipelineGraph graph() {
@@ -313,6 +322,13 @@ public final class OrderPlan {
     /** Returns true if other tasks can observe in which order the tasks of a node release their records at the end of the input. */
     public boolean endsTaskByTask(int subTopology, String node) {
         return isSequenced(subTopology) && observers.releasesToObservers(part(subTopology), node);
+    }
+
+    /** Returns true if a join of two streams waits for records that event time releases in this application. */
+    public boolean hasHoldsBeforeJoins() {
+        return parts.values().stream()
+                .anyMatch(part -> part.subTopology().nodes().stream()
+                        .anyMatch(node -> observers.releasesToStreamJoin(part, node.name())));
     }
 
     /** Returns true if the time of these tasks depends on watermarks or on held records. */

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.time;
 
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
@@ -81,9 +80,8 @@ public final class TaskClock {
         Map<Integer, Stage> byNumber = new TreeMap<>();
         for (EventClock clock : ordered) {
             ProcessorNode node = nodes.get(clock.node) instanceof ProcessorNode processor ? processor : null;
-            // Kafka Streams does not wait for what stream time releases.
             boolean isAwaited = node != null
-                    && (usesWatermarks || node.operator().orderUse() == OrderUse.DELAYS)
+                    && (usesWatermarks || plan.holdsStreamTime(plan.part(part.id()), node))
                     && part.childrenOf(clock.node).stream().anyMatch(child -> plan.needsOrder(part, child.name()));
             boolean hasTime =
                     node != null && (!node.stores().isEmpty() || node.operator().isCustom());
@@ -134,6 +132,11 @@ public final class TaskClock {
     /** Returns true if the task has the node, and that holds records. */
     public boolean isHolding(String node) {
         return clocks.containsKey(node) && of(node).isHolding();
+    }
+
+    /** Returns true if the task has the node, and its clock is stopped. */
+    public boolean isStopped(String node) {
+        return clocks.containsKey(node) && of(node).isStopped();
     }
 
     /** Returns true if time advances with watermarks, and false if it advances with the timestamps of the records. */
@@ -211,7 +214,7 @@ public final class TaskClock {
         boolean hasForwarded = false;
         clock.watermarkMs = step.stage.watermarkMs;
         long timeMs = Math.min(clock.watermarkMs, heldMs);
-        if (step.hasTime && timeMs > clock.timeMs) {
+        if (step.hasTime && timeMs > clock.timeMs && !clock.isStopped()) {
             clock.timeMs = timeMs;
             hasForwarded = receiver.onWatermark(clock.node, timeMs);
         }

@@ -99,13 +99,7 @@ final class OperatorTree {
                         stream(below).to(topic);
                         yield builder.stream(topic);
                     }
-                    case 9 ->
-                        stream(below)
-                                .leftJoin(
-                                        versioned(),
-                                        Values::combine,
-                                        Joined.<String, String, String>as(name("join"))
-                                                .withGracePeriod(grace()));
+                    case 9 -> joinWithVersions(stream(below));
                     default ->
                         windows(grouped(below))
                                 .toStream()
@@ -147,10 +141,14 @@ final class OperatorTree {
         return table;
     }
 
-    private KTable<String, String> versioned() {
-        return builder.table(
-                name("table"),
-                Materialized.as(Stores.persistentVersionedKeyValueStore(name("store"), Duration.ofSeconds(2))));
+    /** The history of a left join covers the input, because Kafka Streams joins older records with null; see LateJoinIT. */
+    private KStream<String, String> joinWithVersions(KStream<String, String> stream) {
+        boolean isLeft = random.nextBoolean();
+        Duration history = isLeft ? Duration.ofHours(1) : Duration.ofSeconds(2);
+        KTable<String, String> table = builder.table(
+                name("table"), Materialized.as(Stores.persistentVersionedKeyValueStore(name("store"), history)));
+        var joined = Joined.<String, String, String>as(name("join")).withGracePeriod(grace());
+        return isLeft ? stream.leftJoin(table, Values::combine, joined) : stream.join(table, Values::combine, joined);
     }
 
     private KGroupedStream<String, String> grouped(int depth) {

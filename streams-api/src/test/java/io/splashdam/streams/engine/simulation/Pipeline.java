@@ -70,6 +70,10 @@ record Pipeline(
                 .toList();
     }
 
+    boolean hasHolds(String id) {
+        return SimulatedThread.order(id, Exchange.PACKED, applications).hasHoldsBeforeJoins();
+    }
+
     /** Returns true if an application reads the topic as a table. */
     boolean isReadAsTable(String topic) {
         return applications.values().stream()

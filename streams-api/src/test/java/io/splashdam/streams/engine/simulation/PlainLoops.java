@@ -38,7 +38,7 @@ final class PlainLoops {
         return lines.stream();
     }
 
-    static Stream<String> join(List<Message> lefts, List<Message> rights, long differenceMs, boolean isOuter) {
+    static List<Message> join(List<Message> lefts, List<Message> rights, long differenceMs, boolean isOuter) {
         List<Message> joined = new ArrayList<>();
         List<Message> leftsAlone = new ArrayList<>(isOuter ? lefts : List.of());
         List<Message> rightsAlone = new ArrayList<>(isOuter ? rights : List.of());
@@ -57,7 +57,7 @@ final class PlainLoops {
         }
         leftsAlone.forEach(left -> joined.add(pair(left, left.valueText(), null)));
         rightsAlone.forEach(right -> joined.add(pair(right, null, right.valueText())));
-        return Results.records(joined);
+        return joined;
     }
 
     private static Message pair(Message later, String left, String right) {

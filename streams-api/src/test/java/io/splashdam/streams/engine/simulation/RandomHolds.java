@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 
 /**
- * Generates pipelines with watermarks, delays and retries before a window, a join or a processor. Delays and retries
+ * Generates pipelines with watermarks, delays, retries and outer joins before a window, a join or a processor. These
  * change the order, so the {@link Reference} does not apply. Instead, the bound of the watermarks or the grace period
  * covers the disorder of the input. No record may then be late, and {@link PlainLoops} give the results.
  */
@@ -92,7 +92,7 @@ final class RandomHolds {
         Chain first = chain(true);
         int choice = random.nextInt(6);
         Function<List<SourceRecord>, Stream<String>> loop = choice < 2
-                ? join(first, chain(false))
+                ? join(first, choice == 0 || switchesToArrival ? chain(false) : withSteps(outerJoin(), false))
                 : choice == 2 && isExact()
                         ? process(random.nextBoolean() ? first : throughOneTask(first))
                         : window(choice == 3 ? withEarlierTimes(first) : first);
@@ -113,6 +113,23 @@ final class RandomHolds {
     }
 
     private Chain chain(boolean mayChangeApplication) {
+        Chain source = source();
+        return withSteps(source.with(source.stream().filter((key, value) -> !value.equals(END))), mayChangeApplication);
+    }
+
+    /** The last records pass the join, so that it releases all others without watermarks too. */
+    private Chain outerJoin() {
+        Chain left = source();
+        Chain right = source();
+        long differenceMs = 100L << random.nextInt(5);
+        describe("  outerJoin of both, " + differenceMs);
+        JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(differenceMs), grace());
+        return new Chain(
+                left.stream().outerJoin(right.stream(), Values::combine, windows).filter((key, value) -> !key.equals(END)),
+                input -> PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, true));
+    }
+
+    private Chain source() {
         String topic = topic("in");
         pipeline.inputs().put(topic, Pipeline.Kind.STREAM);
         Consumed<String, String> consumed = Consumed.with(Serdes.String(), Serdes.String());
@@ -120,12 +137,15 @@ final class RandomHolds {
                 ? consumed.withWatermarks(Watermarks.outOfOrderness(Duration.ofMillis(disorderMs)))
                 : consumed;
         describe("stream " + topic);
-        Chain chain = new Chain(
-                builder.stream(topic, consumed).filter((key, value) -> !value.equals(END)),
+        return new Chain(
+                builder.stream(topic, consumed),
                 input -> input.stream()
                         .filter(record -> record.partition().topic().equals(topic))
                         .map(SourceRecord::message)
                         .toList());
+    }
+
+    private Chain withSteps(Chain chain, boolean mayChangeApplication) {
         for (int count = random.nextInt(5); count > 0; count--) {
             chain = step(chain, mayChangeApplication);
         }
@@ -254,7 +274,7 @@ final class RandomHolds {
                         : PlainLoops.windows(all, size.toMillis(), advanceMs));
     }
 
-    /** Without watermarks, an outer join does not wait for the grace period, as in Kafka Streams. */
+    /** Without watermarks, nothing would release the last records of an outer join. */
     private Function<List<SourceRecord>, Stream<String>> join(Chain left, Chain right) {
         long differenceMs = 200L << random.nextInt(3);
         JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(differenceMs), grace());
@@ -269,7 +289,7 @@ final class RandomHolds {
                 .to(RESULTS);
         pipeline.outputs().put(RESULTS, Pipeline.Kind.STREAM);
         return input ->
-                PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, isOuter);
+                Results.records(PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, isOuter));
     }
 
     /** In live input, a partition without records keeps the watermark back, and so do held records. */

@@ -24,7 +24,7 @@ final class RandomPipeline {
         return new Scenario(pipeline, input, isLive, false, Reference.run(of(seed, null), input));
     }
 
-    /** Returns the seed of a pipeline that can start. */
+    /** Returns the seed of a pipeline that can start. Those in which time waits for held records are left to {@link RandomHolds}. */
     private static long findSeed(Random random, OpenCalls calls) {
         while (true) {
             long seed = random.nextLong();
@@ -32,7 +32,7 @@ final class RandomPipeline {
                 Pipeline pipeline = of(seed, calls);
                 pipeline.applications().values().forEach(topology -> TaskPlan.of(topology, pipeline::partitionCount));
                 if (pipeline.applications().keySet().stream()
-                        .noneMatch(id -> pipeline.exchanges(id).isEmpty())) {
+                        .noneMatch(id -> pipeline.exchanges(id).isEmpty() || pipeline.hasHolds(id))) {
                     return seed;
                 }
             } catch (TopologyException | StartFailure refused) {

@@ -50,7 +50,7 @@ class ReferenceAgainstKafkaStreamsTest {
         for (int seed = FIRST; seed < FIRST + Integer.getInteger("reference.seeds", defaultCount); seed++) {
             Pipeline pipeline = pipeline(OperatorTree.topology(random(seed)).snapshot());
             List<SourceRecord> input = input(pipeline, seed);
-            List<Message> expected = runKafkaStreams(seed, input);
+            List<Message> expected = withoutFalseNulls(runKafkaStreams(seed, input));
             records += expected.size();
             try {
                 Reference.run(pipeline, input).expectEqualTo(Results.of(pipeline, topic -> expected));
@@ -61,6 +61,20 @@ class ReferenceAgainstKafkaStreamsTest {
         System.out.println("compared " + records + " records with those of Kafka Streams");
         assertThat(failures).isEmpty();
         assertThat(records).isPositive();
+    }
+
+    /** An outer join of Kafka Streams reports some records as unmatched within the grace period, and then matches them. See {@code grace} in OrderDifferencesIT. */
+    private static List<Message> withoutFalseNulls(List<Message> results) {
+        List<Message> kept = new ArrayList<>(results);
+        for (Message each : results) {
+            String[] pair = String.valueOf(each.valueText()).split("\\+", -1);
+            if (!each.keyText().startsWith("operator")
+                    && String.valueOf(each.valueText()).matches("v\\d+\\+v\\d+")) {
+                kept.removeIf(
+                        other -> List.of(pair[0] + "+null", "null+" + pair[1]).contains(other.valueText()));
+            }
+        }
+        return kept;
     }
 
     private static Random random(int seed) {

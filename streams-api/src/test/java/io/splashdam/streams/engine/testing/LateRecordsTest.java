@@ -11,6 +11,7 @@ import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
 import io.splashdam.streams.kstream.StreamJoined;
@@ -131,6 +132,25 @@ class LateRecordsTest {
                 (left, right) -> left + right,
                 JoinWindows.ofTimeDifferenceWithNoGrace(SIZE),
                 StreamJoined.with(STRING, STRING, STRING).withLateRecords("late"));
-        assertThat(late(80, 81, 99)).extracting(TestRecord::value).containsExactly("v80");
+        assertThat(late(79, 80, 99)).extracting(TestRecord::value).containsExactly("v79");
+    }
+
+    @Test
+    void ofCogroupedWindowsAndSessions() {
+        var cogrouped = grouped()
+                .<String>cogroup((key, value, all) -> value)
+                .cogroup(
+                        builder.stream("other", Consumed.with(STRING, STRING)).groupByKey(),
+                        (key, value, all) -> value);
+        cogrouped
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(SIZE))
+                .withLateRecords("late")
+                .aggregate(() -> "", Materialized.with(STRING, STRING));
+        cogrouped
+                .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(SIZE))
+                .withLateRecords("late")
+                .aggregate(() -> "", (key, one, other) -> other, Materialized.with(STRING, STRING));
+
+        assertThat(late(89, 99, 100)).extracting(TestRecord::value).containsExactly("v89", "v89", "v99");
     }
 }

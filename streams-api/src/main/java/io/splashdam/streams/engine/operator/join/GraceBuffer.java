@@ -113,6 +113,18 @@ public final class GraceBuffer implements Operator {
     }
 
     @Override
+    public long nextClosingMs() {
+        try (StateCursor cursor = store.range(time(Math.max(0, firstHeldMs)), null)) {
+            for (int count = 1; cursor.next(); count++) {
+                if (count == CLOSING_STEP_RECORDS) {
+                    return ByteBuffer.wrap(cursor.key()).getLong(1) + graceMs;
+                }
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    @Override
     public boolean endInput() {
         restore();
         streamTimeMs = Math.max(streamTimeMs, latestMs);
@@ -143,7 +155,7 @@ public final class GraceBuffer implements Operator {
 
     private void advance(long ofDelayedMs) {
         latestMs = Math.max(latestMs, ofDelayedMs);
-        streamTimeMs = clock.ignores(ofDelayedMs) ? streamTimeMs : Math.max(streamTimeMs, ofDelayedMs);
+        streamTimeMs = clock.admits(ofDelayedMs) ? Math.max(streamTimeMs, ofDelayedMs) : streamTimeMs;
     }
 
     /** Joins the records whose delay has ended. Returns false if there are none. */

@@ -28,6 +28,9 @@ public final class JoinBuffer implements Operator {
     private final EventClock clock;
     private final LateRecords late;
     private final long retentionMs;
+    private final StreamStreamJoin.SideConfig plan;
+    private final JoinTime time;
+    private final boolean isExact;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final ByteSink key = new ByteSink(64);
@@ -44,12 +47,17 @@ public final class JoinBuffer implements Operator {
             @Nullable Serde<?> keySerde,
             @Nullable Serde<?> valueSerde) {}
 
-    private JoinBuffer(OperatorContext context, Side side, boolean isLateKept) {
+    private JoinBuffer(OperatorContext context, StreamStreamJoin.SideConfig plan) {
+        Side side = plan.mine();
+        this.plan = plan;
         this.output = context.output();
         this.store = new RawWindowStore(context.store(side.store()));
         this.taskProgress = context.progress();
+        this.isExact = plan.isExact(taskProgress, store);
         this.clock = context.clock();
-        this.late = LateRecords.of(context, isLateKept);
+        this.late = LateRecords.of(context, plan.isLateKept(), plan.windows().gracePeriodMs());
+        this.time = plan.time(context);
+        time.add(store);
         this.retentionMs = context.store(side.store()).spec().shape().retentionMs();
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
@@ -59,27 +67,45 @@ public final class JoinBuffer implements Operator {
         this.valueSerde = context.valueCodec(side.store(), side.valueSerde());
     }
 
-    /**
-     * Returns a factory for one side of a join.
-     *
-     * @param isLateKept true if records that are too late for the store go to a node of their own; see {@link
-     *     LateRecords}
-     */
-    public static OperatorFactory of(Side side, boolean isLateKept) {
-        return context -> new JoinBuffer(context, side, isLateKept);
+    /** Returns a factory for one side of a join. */
+    public static OperatorFactory of(StreamStreamJoin.SideConfig plan) {
+        return context -> new JoinBuffer(context, plan);
     }
 
     @Override
     public void process(Row in) {
-        output.forward(in);
-        if (in.key().isNull()) {
+        if (!in.key().isNull() && !in.value().isNull()) {
+            join(in);
             return;
         }
-        if (!in.value().isNull()) {
-            put(in);
-        } else if (!taskProgress.usesWatermarks()) {
+        output.forward(in);
+        if (!in.key().isNull() && !taskProgress.usesWatermarks()) {
             store.advance(clock.timeOf(in.timestampMs()));
         }
+    }
+
+    /**
+     * A late record still meets the partners that are left. Without any, it is dropped or saved, unless it needs no result
+     * of its own and can be the partner of a record that is in time.
+     */
+    private void join(Row in) {
+        long timestampMs = in.timestampMs();
+        // Kafka Streams reports only the records that are too old for their own store.
+        long lateUpToMs = isExact
+                ? time.lateUpToMs(plan.afterMs(), plan.windows().gracePeriodMs())
+                : Math.max(store.streamTimeMs(), timestampMs) - retentionMs;
+        long matches = time.matches();
+        output.forward(in);
+        boolean isLate = timestampMs <= lateUpToMs;
+        boolean isAwaited = !plan.isOuter() && timestampMs > lateUpToMs - plan.beforeMs();
+        boolean isTaken = !isLate || (isExact && (isAwaited || time.matches() > matches));
+        if (isTaken || !plan.isLateKept()) {
+            put(in);
+        }
+        if (isLate) {
+            late.addMissedWindow(timestampMs, timestampMs);
+        }
+        late.finishRecord(in, isTaken, lateUpToMs, isLate ? time.latestMs() : TaskProgress.NONE);
     }
 
     private void put(Row in) {
@@ -94,13 +120,5 @@ public final class JoinBuffer implements Operator {
                 bytes.bytes(),
                 bytes.at(),
                 bytes.length());
-        // With watermarks, the store keeps the records at the limit of its retention.
-        long closedUpToMs = store.streamTimeMs() - retentionMs - (taskProgress.usesWatermarks() ? 1 : 0);
-        if (timestampMs <= closedUpToMs) {
-            // The record was joined with the stored records of the other side, but later records of that side will not
-            // find it.
-            late.addMissedWindow(timestampMs, timestampMs);
-        }
-        late.finishRecord(in, false, closedUpToMs, store.streamTimeMs());
     }
 }

@@ -1,15 +1,20 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * The state that both sides of a left or outer stream-stream join share: stream time, and the timestamp of the earliest
+ * The state that both sides of a stream-stream join share: stream time, and the timestamp of the earliest
  * record that still waits for a match.
  *
  * <p>Owned by the task's thread.
  */
 final class JoinTime {
+    private final List<RawWindowStore> stores = new ArrayList<>();
+    private long matches;
     private long streamTimeMs = TaskProgress.NONE;
     private long earliestWaitingMs = Long.MAX_VALUE;
     private boolean isResumed;
@@ -19,6 +24,32 @@ final class JoinTime {
 
     /** No record before this timestamp waits. Scans begin here, so that they do not pass the deleted records again. */
     private long scanFromMs;
+
+    void add(RawWindowStore ofSide) {
+        stores.add(ofSide);
+    }
+
+    /**
+     * Returns the latest timestamp of a late record: time has passed the end of its window and the grace period, so its
+     * partners may have been deleted.
+     */
+    long lateUpToMs(long afterMs, long graceMs) {
+        return latestMs() - Math.max(0, afterMs) - graceMs - 1;
+    }
+
+    /** Returns the time of the side that is ahead. */
+    long latestMs() {
+        long latestMs = Math.max(0, streamTimeMs);
+        for (int i = 0; i < stores.size(); i++) {
+            latestMs = Math.max(latestMs, stores.get(i).streamTimeMs());
+        }
+        return latestMs;
+    }
+
+    /** Returns the number of calls of {@link #onMatched}. */
+    long matches() {
+        return matches;
+    }
 
     void advance(long timestampMs) {
         streamTimeMs = Math.max(streamTimeMs, timestampMs);
@@ -65,6 +96,7 @@ final class JoinTime {
     }
 
     void onMatched(long timestampMs) {
+        matches++;
         isEarliestWaiting &= timestampMs != earliestWaitingMs;
     }
 

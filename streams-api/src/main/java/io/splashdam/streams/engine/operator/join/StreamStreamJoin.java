@@ -47,6 +47,7 @@ public final class StreamStreamJoin implements Operator {
     private final Codec<?> otherSerde;
     private final long beforeMs;
     private final long afterMs;
+    private final boolean isExact;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private final SlotList found = new SlotList();
@@ -68,6 +69,7 @@ public final class StreamStreamJoin implements Operator {
      * @param isOuter true if records of this side are forwarded even without a match
      * @param waiting the store of the records without a match, which both sides share; null in an inner join,
      *     and if such records are forwarded at once
+     * @param isLateKept true if late records go to a node of their own
      */
     public record SideConfig(
             JoinWindows windows,
@@ -76,8 +78,28 @@ public final class StreamStreamJoin implements Operator {
             JoinBuffer.Side left,
             JoinBuffer.Side right,
             @Nullable String waiting,
+            boolean isLateKept,
             Joiner joiner) {
-        JoinBuffer.Side mine() {
+        /** Returns false if late records and those without a match are treated as in Kafka Streams. */
+        boolean isExact(TaskProgress progress, RawWindowStore ofAnySide) {
+            return isLateKept || progress.usesWatermarks() || ofAnySide.entries().hasClock();
+        }
+
+        /** Returns for how long before a record of this side its partners can occur. */
+        long beforeMs() {
+            return isLeft ? windows.beforeMs() : windows.afterMs();
+        }
+
+        JoinTime time(OperatorContext context) {
+            return context.shared(left.store() + " time", JoinTime::new);
+        }
+
+        /** Returns for how long after a record of this side its partners can occur. */
+        long afterMs() {
+            return isLeft ? windows.afterMs() : windows.beforeMs();
+        }
+
+        public JoinBuffer.Side mine() {
             return isLeft ? left : right;
         }
 
@@ -96,19 +118,23 @@ public final class StreamStreamJoin implements Operator {
         this.plan = plan;
         this.others = new RawWindowStore(context.store(plan.other().store()));
         this.waiting = plan.waiting() == null ? null : new WaitingRecords(context.store(plan.waiting()));
-        this.time = plan.waiting() == null ? new JoinTime() : context.shared(plan.waiting(), JoinTime::new);
+        this.time = plan.time(context);
         this.keySerde = context.keyCodec(plan.mine().store(), plan.mine().keySerde());
         this.otherKeySerde = context.keyCodec(plan.other().store(), plan.other().keySerde());
         this.valueSerde = context.valueCodec(plan.mine().store(), plan.mine().valueSerde());
         this.otherSerde = context.valueCodec(plan.other().store(), plan.other().valueSerde());
-        JoinWindows windows = plan.windows();
-        others.keepIndex(windows.size());
+        others.keepIndex(plan.windows().size());
         if (plan.waiting() != null && plan.isLeft()) {
             taskProgress.keepTime(plan.waiting(), time::streamTimeMs, time::advance);
             clock.declareHeld(() -> time.oldestWaitingMs(Objects.requireNonNull(waiting)));
         }
-        this.beforeMs = plan.isLeft() ? windows.beforeMs() : windows.afterMs();
-        this.afterMs = plan.isLeft() ? windows.afterMs() : windows.beforeMs();
+        this.beforeMs = plan.beforeMs();
+        this.afterMs = plan.afterMs();
+        this.isExact = plan.isExact(taskProgress, others);
+        if (isExact && waiting != null) {
+            // The last record that is not late must still find its earliest partner.
+            others.keepLimit();
+        }
     }
 
     /** Returns a factory for one side of the join. */
@@ -118,7 +144,7 @@ public final class StreamStreamJoin implements Operator {
 
     @Override
     public void process(Row in) {
-        if (!taskProgress.usesWatermarks()) {
+        if (waiting != null && !taskProgress.usesWatermarks()) {
             time.advance(clock.timeOf(in.timestampMs()));
         }
         if (in.value().isNull() || (in.key().isNull() && !plan.isOuter())) {
@@ -138,6 +164,21 @@ public final class StreamStreamJoin implements Operator {
         // Both sides get the same watermark, the left one first.
         time.advance(watermarkMs);
         return waiting != null && plan.isLeft() && releaseWaiting(waiting, null);
+    }
+
+    @Override
+    public long nextClosingMs() {
+        if (waiting == null || !plan.isLeft()) {
+            return Long.MAX_VALUE;
+        }
+        try (WaitingRecords.Cursor cursor = waiting.cursor(time.scanFromMs())) {
+            for (int count = 1; cursor.next(); count++) {
+                if (count == CLOSING_STEP_RECORDS) {
+                    return cursor.waiting().timestampMs() + Math.max(beforeMs, afterMs) + plan.windows().gracePeriodMs() + 1;
+                }
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     /**
@@ -186,8 +227,8 @@ public final class StreamStreamJoin implements Operator {
             int slot = found.slot(i);
             if (entries.isPresent(slot)) {
                 hasMatched = true;
+                time.onMatched(found.timeMs(i));
                 if (waiting != null) {
-                    time.onMatched(found.timeMs(i));
                     waiting.removeMatched(found.timeMs(i), !plan.isLeft(), otherKey.toArray(otherKeySerde, key));
                 }
                 Object other =
@@ -203,7 +244,11 @@ public final class StreamStreamJoin implements Operator {
     private void await(Row in) {
         long timestampMs = in.timestampMs();
         // Kafka Streams ignores the grace period here, although a match may still arrive.
-        long graceMs = taskProgress.usesWatermarks() ? plan.windows().gracePeriodMs() : 0;
+        long graceMs = isExact ? plan.windows().gracePeriodMs() : 0;
+        if (isExact && timestampMs <= time.lateUpToMs(afterMs, graceMs)) {
+            // It is unknown whether a late record had a partner. Its JoinBuffer reports it.
+            return;
+        }
         if (waiting == null || Math.max(0L, timestampMs + afterMs + graceMs) < time.streamTimeMs()) {
             emit(in, null, timestampMs);
         } else {
@@ -238,7 +283,6 @@ public final class StreamStreamJoin implements Operator {
         long graceMs = plan.windows().gracePeriodMs();
         // Kafka Streams may release a record long after its time. Behind a watermark, it would then be late.
         // The delay also depends on restarts, which must not change the results of an ordered task.
-        boolean isExact = taskProgress.usesWatermarks() || others.entries().hasClock();
         long shortestMs = (isExact ? Math.min(beforeMs, afterMs) : afterMs) + graceMs;
         if (!time.mayHaveExpired(shortestMs)) {
             return false;

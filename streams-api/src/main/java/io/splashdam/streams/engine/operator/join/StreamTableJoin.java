@@ -1,5 +1,9 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.state.RawStore;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.VersionedStore;
+import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -25,6 +29,10 @@ public final class StreamTableJoin implements Operator {
     private final TableView.Lookup table;
     private final @Nullable BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf;
     private final EarlyRecords early;
+
+    /** The versioned stores of the table. Empty if late records are joined with null, as in Kafka Streams. */
+    private final List<VersionedStore> histories;
+
     private final boolean isLeft;
     private final Joiner joiner;
 
@@ -45,8 +53,13 @@ public final class StreamTableJoin implements Operator {
         this.drops = context.drops();
         this.table = table.open(context);
         // A global table is filled before the first record.
-        this.early = new EarlyRecords(
-                keyOf == null ? table.stores().stream().map(context::store).toList() : List.of(), drops);
+        List<RawStore> stores =
+                keyOf == null ? table.stores().stream().map(context::store).toList() : List.of();
+        this.early = new EarlyRecords(stores, drops);
+        this.histories = stores.stream()
+                .filter(store -> store.hasClock() && store.spec().shape().kind() == StoreShape.Kind.VERSIONED)
+                .map(VersionedStore::new)
+                .toList();
         this.keyOf = keyOf;
         this.isLeft = isLeft;
         this.joiner = joiner;
@@ -83,12 +96,19 @@ public final class StreamTableJoin implements Operator {
                 : table.find(key, TableView.Version.AS_OF, in.timestampMs())
                         .value()
                         .get();
-        if (other != null || isLeft) {
+        if (other == null && !key.isNull() && isBeforeHistory(in.timestampMs())) {
+            drops.add(Cause.LATE, in);
+        } else if (other != null || isLeft) {
             output.forward(in.withValue(
                     joiner.apply(in.key().get(), key.get(), in.value().get(), other)));
         } else {
             early.onMiss(in);
         }
+    }
+
+    /** Returns true if the table no longer knows whether it had a row at a time. */
+    private boolean isBeforeHistory(long timeMs) {
+        return !histories.isEmpty() && histories.stream().anyMatch(history -> history.isTooOld(timeMs));
     }
 
     @Override

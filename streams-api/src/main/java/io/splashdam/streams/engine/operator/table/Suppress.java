@@ -126,6 +126,12 @@ public final class Suppress implements Operator {
     }
 
     @Override
+    public long nextClosingMs() {
+        buffer.restore();
+        return buffer.count() > 0 ? buffer.first().getKey().timeMs() + waitMs : Long.MAX_VALUE;
+    }
+
+    @Override
     public boolean endInput() {
         buffer.restore();
         return buffer.count() > 0 && onWatermark(buffer.lastTimeMs() + waitMs);

@@ -42,7 +42,7 @@ final class ClosedSessionEmitter extends ClosedEmitter {
             return null;
         }
         List<ClosedSession> closed = new ArrayList<>();
-        try (SessionCursor cursor = store.findClosing(fromMs)) {
+        try (SessionCursor cursor = store.findClosing(fromMs, closedBeforeMs - 1)) {
             while (cursor.next()) {
                 if (cursor.endMs() < closedBeforeMs) {
                     closed.add(new ClosedSession(

@@ -76,7 +76,7 @@ public final class SessionAggregate implements Operator {
         store.keepIndex(gapMs);
         this.graceMs = windows.gracePeriodMs();
         this.folds = folds;
-        this.late = LateRecords.of(context, changes.isLateForwarded());
+        this.late = LateRecords.of(context, changes.isLateForwarded(), windows.gracePeriodMs());
         this.taskProgress = context.progress();
         this.clock = context.clock();
         this.drops = context.drops();
@@ -215,6 +215,11 @@ public final class SessionAggregate implements Operator {
         store.advance(streamTimeMs);
 
         return hasForwarded;
+    }
+
+    @Override
+    public long nextClosingMs() {
+        return table.nextClosingMs(streamTimeMs, gapMs + graceMs);
     }
 
     @Override

@@ -74,7 +74,7 @@ public final class SlidingAggregate implements Operator {
         this.taskProgress = context.progress();
         this.clock = context.clock();
         this.drops = context.drops();
-        this.late = LateRecords.of(context, changes.isLateForwarded());
+        this.late = LateRecords.of(context, changes.isLateForwarded(), windows.gracePeriodMs());
         this.folding = folding;
         this.differenceMs = windows.timeDifferenceMs();
         this.graceMs = windows.gracePeriodMs();
@@ -309,6 +309,11 @@ public final class SlidingAggregate implements Operator {
         store.advance(streamTimeMs);
 
         return hasForwarded;
+    }
+
+    @Override
+    public long nextClosingMs() {
+        return table.nextClosingMs(streamTimeMs, differenceMs + graceMs);
     }
 
     @Override

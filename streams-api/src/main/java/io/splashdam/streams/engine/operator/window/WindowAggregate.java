@@ -61,8 +61,12 @@ public final class WindowAggregate implements Operator {
         RawWindowStore windowed = new RawWindowStore(table.store());
 
         this.drops = context.drops();
-        this.slots =
-                new WindowSlots(windows, windowed, table, context, LateRecords.of(context, changes.isLateForwarded()));
+        this.slots = new WindowSlots(
+                windows,
+                windowed,
+                table,
+                context,
+                LateRecords.of(context, changes.isLateForwarded(), windows.gracePeriodMs()));
         this.closed = table.isOnClose() ? new ClosedWindowEmitter(windowed, table, (TimeWindows) windows) : null;
         this.folding = folding;
         table.declareHeld(context.clock(), windowed::latestStartMs, slots::firstOpenMs);
@@ -154,6 +158,11 @@ public final class WindowAggregate implements Operator {
     public boolean onWatermark(long watermarkMs) {
         slots.onWatermark(watermarkMs);
         return slots.closeWindows(closed);
+    }
+
+    @Override
+    public long nextClosingMs() {
+        return slots.nextClosingMs();
     }
 
     @Override

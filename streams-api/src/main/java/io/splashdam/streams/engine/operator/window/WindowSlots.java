@@ -86,6 +86,11 @@ final class WindowSlots {
         return true;
     }
 
+    /** See {@link Operator#nextClosingMs}. */
+    long nextClosingMs() {
+        return table.nextClosingMs(streamTimeMs, sizeMs + graceMs);
+    }
+
     /** Lets the store delete the closed windows. Called after their results have been forwarded. */
     void expire() {
         store.advance(streamTimeMs);

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
@@ -128,6 +129,16 @@ final class WindowedTable {
                 return latestMs >= openMs ? openMs : HeldTimes.NOTHING;
             });
         }
+    }
+
+    /**
+     * Returns the time that closes the windows of the oldest segment with open ones; see {@link Operator#nextClosingMs}.
+     *
+     * @param openMs for how long a window stays open after the time in its key
+     */
+    long nextClosingMs(long streamTimeMs, long openMs) {
+        long endMs = isOnClose ? store.endOfOlderSegmentMs(Math.max(0, streamTimeMs - openMs)) : -1;
+        return endMs < 0 || endMs + openMs < 0 ? Long.MAX_VALUE : endMs + openMs;
     }
 
     RawStore store() {

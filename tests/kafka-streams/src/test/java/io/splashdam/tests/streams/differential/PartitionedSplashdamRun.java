@@ -1,7 +1,7 @@
 package io.splashdam.tests.streams.differential;
 
+import io.splashdam.streams.ArrivalDriver;
 import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.testing.PartitionedDriver;
 import io.splashdam.streams.engine.testing.PartitionedDriver.Piped;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +13,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
-import org.apache.kafka.common.serialization.Serdes;
 
 /** Runs a case with Splashdam and several partitions. */
 final class PartitionedSplashdamRun implements AutoCloseable {
@@ -28,13 +27,8 @@ final class PartitionedSplashdamRun implements AutoCloseable {
 
     PartitionedSplashdamRun(SplashdamRun of, int partitions, Exchange exchange, Random chance) {
         this.partitions = partitions;
-        this.driver = new PartitionedDriver(
-                of.topology(),
-                new DefaultSerdes(Serdes.String(), Serdes.String()),
-                partitions,
-                exchange,
-                of.handlers(),
-                chance);
+        this.driver =
+                new PartitionedDriver(of.topology(), ArrivalDriver.SERDES, partitions, exchange, of.handlers(), chance);
     }
 
     void pipe(Partitioned.Turn turn) {

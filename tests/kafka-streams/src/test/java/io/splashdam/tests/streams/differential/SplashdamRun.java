@@ -1,5 +1,6 @@
 package io.splashdam.tests.streams.differential;
 
+import io.splashdam.streams.ArrivalDriver;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TestInputTopic;
 import io.splashdam.streams.TestOutputTopic;
@@ -51,8 +52,7 @@ final class SplashdamRun {
     }
 
     Map<String, List<String>> run(List<Inputs.Step> steps, Collection<String> inputTopics) {
-        try (TopologyTestDriver driver = new TopologyTestDriver(
-                topology, Serdes.String(), Serdes.String(), 0L, TopologyTestDriver.NO_CACHE, handlers)) {
+        try (TopologyTestDriver driver = ArrivalDriver.of(topology, handlers)) {
             Map<String, TestInputTopic<String, String>> inputs = new TreeMap<>();
             inputTopics.forEach(
                     topic -> inputs.put(topic, driver.createInputTopic(topic, Serdes.String(), Serdes.String())));

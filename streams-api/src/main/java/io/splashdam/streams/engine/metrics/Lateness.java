@@ -1,0 +1,60 @@
+package io.splashdam.streams.engine.metrics;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Counts the late records of an operator by the grace period that they would have needed, rounded up. Thread-safe. */
+public final class Lateness {
+    private static final long DAY_MS = 86_400_000;
+    private static final double KEPT_SHARE = 0.999;
+    private static final List<Limit> LIMITS = Stream.of(
+                    limits("ms", 1, 10, 100),
+                    limits("s", 1_000, 1, 2, 5, 10, 30),
+                    limits("min", 60_000, 1, 2, 5, 10, 30),
+                    limits("h", 3_600_000, 1, 2, 3, 6, 12, 24),
+                    limits("days", DAY_MS, 2, 3, 7, 14, 30, 90, 365),
+                    limits("years", 365 * DAY_MS, 2, 5, 10, 100))
+            .flatMap(each -> each)
+            .toList();
+
+    private final AtomicLongArray counts = new AtomicLongArray(LIMITS.size());
+
+    private record Limit(long durationMs, String text) {}
+
+    private static Stream<Limit> limits(String unit, long unitMs, long... amounts) {
+        return LongStream.of(amounts).mapToObj(amount -> new Limit(amount * unitMs, amount + " " + unit));
+    }
+
+    public void add(long neededGraceMs) {
+        int index = 0;
+        while (index < LIMITS.size() - 1 && LIMITS.get(index).durationMs < neededGraceMs) {
+            index++;
+        }
+        counts.incrementAndGet(index);
+    }
+
+    /** Returns sentences that say how late the records were, and what would have kept them. */
+    String advice() {
+        long total = IntStream.range(0, counts.length()).mapToLong(counts::get).sum();
+        if (total == 0) {
+            return "Use a longer grace period or history";
+        }
+        Limit needed = covering(total * KEPT_SHARE);
+        return "Half of them came within " + covering(total / 2.0).text + " after their window, and a grace period of "
+                + needed.text + " would have kept 99.9 % of them. "
+                + (needed.durationMs > DAY_MS
+                        ? "The input is not ordered by time, as in a snapshot of a database. Reset the application, and load it with run --backfill"
+                        : "Set that grace period, or save such records with withLateRecords");
+    }
+
+    private Limit covering(double records) {
+        int index = 0;
+        for (long sum = counts.get(0); sum < records; sum += counts.get(index)) {
+            index++;
+        }
+        return LIMITS.get(index);
+    }
+}

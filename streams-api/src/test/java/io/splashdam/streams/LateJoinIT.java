@@ -1,0 +1,202 @@
+package io.splashdam.streams;
+
+import java.util.Locale;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.KStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import static io.splashdam.streams.Rig.catchUp;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.Joined;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.StreamJoined;
+import io.splashdam.streams.state.Stores;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A late record of a join never becomes a wrong result, neither on a broker nor in the test driver. */
+class LateJoinIT {
+    @TempDir
+    Path temp;
+
+    private static void join(StreamsBuilder builder, boolean isSaving) {
+        StreamJoined<String, String, String> joined = StreamJoined.as("paid");
+        builder.<String, String>stream("rides")
+                .leftJoin(
+                        builder.<String, String>stream("payments"),
+                        (ride, payment) -> ride + "+" + payment,
+                        JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(10), Duration.ofMillis(5)),
+                        isSaving ? joined.withLateRecords("late") : joined)
+                .to("out");
+    }
+
+    /** An input such as {@code r:a:10} is a ride with the key a, whose timestamp and value are 10. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # case              | saves | input                       | results | saved | dropped
+        saved               | true  | p:a:10 r:b:90 p:b:90 r:a:10 | 90+90   | 10    | ''
+        dropped             | false | p:a:10 r:b:90 p:b:90 r:a:10 | 90+90   | ''    | LATE
+        other side is ahead | true  | p:a:10 p:b:90 r:a:10        | ''      | 10    | ''
+        partner is left     | true  | p:a:10 r:b:90 r:a:10        | 10+10   | ''    | LATE_FOR_SOME_WINDOWS
+        ride still waits    | true  | r:a:15 p:b:26 p:a:10 p:b:90 | 15+10   | ''    | LATE_FOR_SOME_WINDOWS
+        ride is in time     | true  | p:b:35 p:a:10 r:a:20 p:b:90 | 20+10   | ''    | LATE_FOR_SOME_WINDOWS
+        no ride is in time  | true  | p:b:36 p:a:10               | ''      | 10    | ''
+        within the grace    | false | p:b:25 r:a:10 p:a:20        | 10+20   | ''    | ''
+        at the limit        | false | p:a:10 p:b:35 r:a:20        | 20+10   | ''    | ''
+        really unpaid       | true  | r:a:10 p:b:26               | 10+null | ''    | ''
+        """)
+    void rideIsUnpaidOnlyIfItWasInTime(
+            String name, boolean saves, String input, String results, String saved, String dropped) throws Exception {
+        StreamsBuilder forDriver = new StreamsBuilder();
+        join(forDriver, saves);
+        Serde<String> text = Serdes.String();
+        try (Rig rig = new Rig(temp);
+                var driver = new TopologyTestDriver(forDriver.build(), text, text, 0)) {
+            rig.create("rides", "payments", "late");
+            KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> join(builder, saves));
+
+            for (String record : input.split(" ", -1)) {
+                String[] fields = record.split(":", -1);
+                String topic = fields[0].equals("r") ? "rides" : "payments";
+                rig.lines.writeByKey(topic, fields[1], fields[2], Long.parseLong(fields[2]));
+                catchUp(app);
+                driver.createInputTopic(topic, text, text).pipeInput(fields[1], fields[2], Long.parseLong(fields[2]));
+            }
+
+            assertThat(String.join(" ", rig.lines.values("out"))).isEqualTo(results);
+            assertThat(driver.createOutputTopic("out", text, text).readValuesToList())
+                    .isEqualTo(rig.lines.values("out"));
+            assertThat(String.join(" ", rig.lines.values("late"))).isEqualTo(saved);
+            assertThat(app.savedRecords()).hasSameSizeAs(rig.lines.values("late"));
+            assertThat(app.droppedRecords().stream().map(each -> each.cause().name()).collect(Collectors.joining()))
+                    .isEqualTo(dropped);
+        }
+    }
+
+    private static void chain(StreamsBuilder builder, String path) {
+        KStream<String, String> paid = builder.<String, String>stream("rides")
+                .leftJoin(
+                        builder.<String, String>stream("payments"),
+                        (ride, payment) -> ride + "+" + payment,
+                        JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMillis(100)));
+        KStream<String, String> ratings = builder.stream("ratings");
+        switch (path) {
+            case "repartition" -> paid = paid.repartition();
+            case "call" -> paid = paid.mapAsync((key, value, call) -> CompletableFuture.supplyAsync(() -> value), Async.ordered());
+            case "cycle" -> {
+                // Puts both joins into the same task.
+                ratings.merge(builder.stream("payments")).foreach((key, value) -> {});
+                paid = paid.selectKey((key, value) -> key.toLowerCase(Locale.ROOT));
+            }
+            case "topic" -> {
+                paid.to("paid");
+                paid = builder.stream("paid");
+            }
+            default -> {}
+        }
+        paid.leftJoin(ratings, (ride, rating) -> ride + "+" + rating, JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMillis(5)))
+                .to("out");
+    }
+
+    /** Unpaid rides leave the first join long after the window of the second one. */
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, direct", "EMBEDDED, repartition", "EMBEDDED, call", "EMBEDDED, cycle", "EMBEDDED, topic", "MEMBER, repartition"})
+    void secondJoinWaitsForTheRecordsThatTheFirstOneHolds(Mode mode, String path) throws Exception {
+        try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"))) {
+            List.of("rides", "payments", "ratings", "paid").forEach(topic -> rig.client.createTopic(topic, 3, Map.of()));
+            List<String> expected = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                long timeMs = 10 + 20L * i + 1_000 * (i / 7);
+                rig.lines.writeByKey("rides", "k" + i, "" + i, timeMs);
+                if (i % 2 == 0) {
+                    rig.lines.writeByKey("payments", "k" + i, "$", timeMs + 1);
+                }
+                if (i % 3 > 0) {
+                    rig.lines.writeByKey("ratings", "k" + i, "*", timeMs - 1);
+                }
+                rig.lines.writeByKey("ratings", "other", "*", timeMs + 19);
+                expected.add(i + (i % 2 == 0 ? "+$" : "+null") + (i % 3 > 0 ? "+*" : "+null"));
+                if (i == 50) {
+                    try (KafkaStreams first = rig.start(mode, builder -> chain(builder, path))) {
+                        catchUp(first);
+                    }
+                }
+            }
+
+            KafkaStreams app = rig.start(mode, builder -> chain(builder, path));
+            catchUp(app);
+
+            assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+            assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(expected);
+            assertThat(app.droppedRecords()).isEmpty();
+        }
+    }
+
+    /** With a cycle, the rides have other keys in the first join, so that some move to an earlier task. */
+    @ParameterizedTest
+    @ValueSource(strings = {"direct", "repartition", "cycle"})
+    void secondJoinWaitsOnlyWhileTheFirstOneHoldsRecords(String path) throws Exception {
+        StreamsBuilder forDriver = new StreamsBuilder();
+        chain(forDriver, path);
+        Serde<String> text = Serdes.String();
+        try (Rig rig = new Rig(temp);
+                var driver = new TopologyTestDriver(forDriver.build(), text, text, 0)) {
+            List.of("rides", "payments", "ratings").forEach(topic -> rig.client.createTopic(topic, 3, Map.of()));
+            List<String> expected = new ArrayList<>();
+            for (int i = 0; i < 8; i++) {
+                for (String record : "ratings:9 rides:10 ratings:100 rides:109 payments:300 ratings:301".split(" ", -1)) {
+                    String[] fields = record.split(":", -1);
+                    String key = (path.equals("cycle") && !fields[0].equals("ratings") ? "K" : "k") + i;
+                    long timeMs = 1_000L * i + Long.parseLong(fields[1]);
+                    rig.lines.writeByKey(fields[0], key, fields[1], timeMs);
+                    driver.createInputTopic(fields[0], text, text).pipeInput(key, fields[1], timeMs);
+                }
+                expected.addAll(List.of("10+null+9", "109+null+null"));
+            }
+
+            catchUp(rig.start(Mode.EMBEDDED, builder -> chain(builder, path)));
+
+            assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(expected);
+            assertThat(driver.createOutputTopic("out", text, text).readValuesToList()).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void recordBeforeTheHistoryOfATableIsLateInsteadOfUnmatched() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("prices");
+            rig.lines.writeByKey("prices", "k", "@5", 0);
+            rig.lines.writeByKey("prices", "k", "@6", 90);
+            rig.lines.writeByKey("in", "k", "new", 100);
+            rig.lines.writeByKey("in", "k", "old", 10);
+            var versions = Stores.persistentVersionedKeyValueStore("prices", Duration.ofMillis(50));
+
+            KafkaStreams app = rig.start(
+                    Mode.EMBEDDED,
+                    builder -> builder.<String, String>stream("in")
+                            .leftJoin(
+                                    builder.table("prices", Materialized.<String, String>as(versions)),
+                                    (order, price) -> order + price)
+                            .to("out"));
+            catchUp(app);
+
+            assertThat(rig.lines.values("out")).containsExactly("new@6");
+            assertThat(app.droppedRecords())
+                    .extracting(DroppedRecords::cause)
+                    .containsExactly(DroppedRecords.Cause.LATE);
+        }
+    }
+}
