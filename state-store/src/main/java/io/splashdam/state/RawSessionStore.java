@@ -71,7 +71,8 @@ public final class RawSessionStore {
         long liveFromMs = Math.max(Math.max(0L, earliestEndMs), storeSegments.minRetainedMs());
         KeyTimeIndex index = storeSegments.index();
         if (index == null || !index.covers(liveFromMs)) {
-            try (SessionCursor cursor = findSessions(key, earliestEndMs, latestStartMs).upToSegmentOf(lastEndMs(latestStartMs))) {
+            try (SessionCursor cursor =
+                    findSessions(key, earliestEndMs, latestStartMs).upToSegmentOf(lastEndMs(latestStartMs))) {
                 while (cursor.next()) {
                     byte[] stored = cursor.storedKey();
                     into.add(store.slot(stored, 0, stored.length), cursor.endMs(), cursor.startMs());

@@ -172,11 +172,8 @@ public final class RawStore {
         return clock != null;
     }
 
-    /** The history of a versioned store must reach up to its latest version. */
     long timeOf(long timestampMs) {
-        return clock == null || spec().shape().kind() == StoreShape.Kind.VERSIONED
-                ? timestampMs
-                : clock.applyAsLong(timestampMs);
+        return clock == null ? timestampMs : clock.applyAsLong(timestampMs);
     }
 
     /**

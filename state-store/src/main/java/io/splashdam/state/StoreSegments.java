@@ -92,7 +92,7 @@ final class StoreSegments {
         return Objects.requireNonNullElse(used.higher(segment), Long.MAX_VALUE);
     }
 
-    private long before(long segment) {
+    long before(long segment) {
         return Objects.requireNonNullElse(used.lower(segment), -1L);
     }
 
@@ -141,7 +141,8 @@ final class StoreSegments {
         return segment;
     }
 
-    private void onUsed(long segment) {
+    /** Notes that a segment has entries, without advancing the time. */
+    void onUsed(long segment) {
         if (segment > last) {
             last = segment;
         }
@@ -371,16 +372,15 @@ final class StoreSegments {
             }
             segment = last + 1;
         }
-        if (usesWatermarks) {
+        if (shape.kind() == StoreShape.Kind.VERSIONED) {
+            // Versioned stores store their stream time each time it advances.
+            streamTimeMs = storedTimeMs();
+        } else if (usesWatermarks) {
             streamTimeMs = time(WATERMARK);
         } else {
             long lastMs = last < 0 || !isTimeGuessed ? UNKNOWN_MS : store.timeOf(last * shape.segmentMs());
             // The watermark is present if an earlier run closed the last windows at the end of its input.
             streamTimeMs = Math.max(lastMs, time(WATERMARK));
-        }
-        if (shape.kind() == StoreShape.Kind.VERSIONED) {
-            // Versioned stores store their stream time each time it advances.
-            streamTimeMs = Math.max(streamTimeMs, storedTimeMs());
         }
         if (streamTimeMs >= 0) {
             deleteBefore(firstLive());

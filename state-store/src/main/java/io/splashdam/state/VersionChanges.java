@@ -8,14 +8,20 @@ import org.jspecify.annotations.Nullable;
  * contains each version, not only the last one of each key.
  *
  * <pre>
- *   time:8  keyLength:4  valueLength:4, -1 for a deletion  key  value
+ *   time:8  streamTime:8  keyLength:4  valueLength:4, -1 for a deletion  key  value
  * </pre>
  *
  * <p>Owned by the task's thread. Its size counts towards the store's limit on the heap, so a full store causes a
  * commit.
  */
 public final class VersionChanges {
-    private static final int KEY_AT = Long.BYTES + 2 * Integer.BYTES;
+    /**
+     * The header of a change that has not advanced the store to its timestamp, because of the store's {@linkplain
+     * RawStore#setClock clock}. It has the time of the store in milliseconds, as text.
+     */
+    public static final String STREAM_TIME = "splashdam.stream.time";
+
+    private static final int KEY_AT = 2 * Long.BYTES + 2 * Integer.BYTES;
 
     private final ByteSink bytes = new ByteSink(1024);
     private int count;
@@ -26,13 +32,24 @@ public final class VersionChanges {
         /**
          * Called for each change.
          *
+         * @param streamTimeMs the time of the store after the change
          * @param valueLength negative if the key was deleted at this time
          */
-        void accept(long timeMs, byte[] bytes, int keyAt, int keyLength, int valueAt, int valueLength);
+        void accept(
+                long timeMs, long streamTimeMs, byte[] bytes, int keyAt, int keyLength, int valueAt, int valueLength);
     }
 
-    void add(long timeMs, byte[] key, int keyAt, int keyLength, byte[] value, int valueAt, int valueLength) {
+    void add(
+            long timeMs,
+            long streamTimeMs,
+            byte[] key,
+            int keyAt,
+            int keyLength,
+            byte[] value,
+            int valueAt,
+            int valueLength) {
         bytes.writeLong(timeMs);
+        bytes.writeLong(streamTimeMs);
         bytes.writeInt(keyLength);
         bytes.writeInt(valueLength);
         bytes.write(key, keyAt, keyLength);
@@ -44,7 +61,7 @@ public final class VersionChanges {
 
     /** Adds a change. A null value is a deletion. */
     public void add(long timeMs, byte[] key, byte @Nullable [] value) {
-        add(timeMs, key, 0, key.length, value == null ? key : value, 0, value == null ? -1 : value.length);
+        add(timeMs, timeMs, key, 0, key.length, value == null ? key : value, 0, value == null ? -1 : value.length);
     }
 
     /** Returns the number of changes. */
@@ -62,10 +79,11 @@ public final class VersionChanges {
         int at = 0;
         while (at < bytes.size()) {
             long timeMs = view.getLong(at);
-            int keyLength = view.getInt(at + Long.BYTES);
-            int valueLength = view.getInt(at + Long.BYTES + Integer.BYTES);
+            int keyLength = view.getInt(at + 2 * Long.BYTES);
+            int valueLength = view.getInt(at + 2 * Long.BYTES + Integer.BYTES);
             int valueAt = at + KEY_AT + keyLength;
-            sink.accept(timeMs, bytes.array(), at + KEY_AT, keyLength, valueAt, valueLength);
+            sink.accept(
+                    timeMs, view.getLong(at + Long.BYTES), bytes.array(), at + KEY_AT, keyLength, valueAt, valueLength);
             at = valueAt + Math.max(0, valueLength);
         }
     }

@@ -95,7 +95,7 @@ public final class VersionedStore {
         return stored;
     }
 
-    /** Returns the highest timestamp that has been put, or -1 if there is none. */
+    /** Returns the highest timestamp that has been put, as far as the store's clock has allowed, or -1 if there is none. */
     public long streamTimeMs() {
         return storeSegments.streamTimeMs();
     }
@@ -122,11 +122,12 @@ public final class VersionedStore {
         long validToMs;
         // A version is moved between entries, and a query must find it exactly once.
         synchronized (store.lock()) {
+            advance(store.timeOf(timeMs));
             validToMs = insert(key, keyAt, keyLength, timeMs, value, valueAt, valueLength);
         }
         VersionChanges changes = store.versionChanges();
         if (changes != null) {
-            changes.add(timeMs, key, keyAt, keyLength, value, valueAt, valueLength);
+            changes.add(timeMs, streamTimeMs(), key, keyAt, keyLength, value, valueAt, valueLength);
             if (validToMs != VALID_TO_UNDEFINED) {
                 addNewest(changes, key, keyAt, keyLength);
             }
@@ -139,6 +140,17 @@ public final class VersionedStore {
         return value == null
                 ? put(key, 0, key.length, timeMs, NO_BYTES, 0, -1)
                 : put(key, 0, key.length, timeMs, value, 0, value.length);
+    }
+
+    /**
+     * Advances the time of the history. A restore calls it before {@link #restore}, with the time of the {@linkplain
+     * VersionChanges#STREAM_TIME change}.
+     */
+    public void advance(long timeMs) {
+        if (timeMs > storeSegments.streamTimeMs()) {
+            storeSegments.advance(timeMs);
+            storeSegments.storedTimeMs(timeMs);
+        }
     }
 
     /** Puts a version from the changelog, without a new changelog record. Queries read only the backend meanwhile. */
@@ -168,6 +180,7 @@ public final class VersionedStore {
             int at = store.valueAt(latest);
             changes.add(
                     (long) LONG.get(store.arena(), at),
+                    streamTimeMs(),
                     key,
                     keyAt,
                     keyLength,
@@ -176,17 +189,22 @@ public final class VersionedStore {
                     store.valueLength(latest) - Long.BYTES);
             return;
         }
-        for (long segment = segmentOf(storeSegments.streamTimeMs()); segment >= 0; segment--) {
+        for (long segment = storeSegments.last(); segment >= 0; segment = storeSegments.before(segment)) {
             long lastMs = NONE;
             VersionRow last = row(key, keyAt, keyLength, segment);
             while (last.next()) {
                 lastMs = last.toMs();
             }
             if (lastMs != NONE) {
-                changes.add(lastMs, key, keyAt, keyLength, NO_BYTES, 0, -1);
+                changes.add(lastMs, streamTimeMs(), key, keyAt, keyLength, NO_BYTES, 0, -1);
                 return;
             }
         }
+    }
+
+    /** Returns the first segment with versions that can end after a time. Years can lie between two segments. */
+    private long firstSegment(long timeMs) {
+        return storeSegments.after(segmentOf(timeMs) - 1);
     }
 
     private long segmentOf(long timeMs) {
@@ -214,10 +232,6 @@ public final class VersionedStore {
     }
 
     private long insert(byte[] key, int keyAt, int keyLength, long timeMs, byte[] value, int valueAt, int valueLength) {
-        if (timeMs > storeSegments.streamTimeMs()) {
-            storeSegments.segmentToPut(timeMs);
-            storeSegments.storedTimeMs(timeMs);
-        }
         int latest = latestSlot(key, keyAt, keyLength);
         store.load();
         long nextMs = NONE;
@@ -232,8 +246,7 @@ public final class VersionedStore {
             }
             nextMs = latestMs;
         }
-        long lastSegment = segmentOf(storeSegments.streamTimeMs());
-        for (long segment = segmentOf(timeMs); segment <= lastSegment; segment++) {
+        for (long segment = firstSegment(timeMs); segment != Long.MAX_VALUE; segment = storeSegments.after(segment)) {
             VersionRow found = row(key, keyAt, keyLength, segment);
             if (found.seekEndAfter(timeMs)) {
                 if (found.fromMs() <= timeMs) {
@@ -275,6 +288,7 @@ public final class VersionedStore {
     /** Adds an ended version to its row. It must not overlap with others. */
     private void add(
             byte[] key, int keyAt, int keyLength, long fromMs, long toMs, byte[] value, int valueAt, int valueLength) {
+        storeSegments.onUsed(segmentOf(toMs));
         int slot = rowSlot(key, keyAt, keyLength, segmentOf(toMs));
         store.load();
         VersionRow before = row.read(store.arena(), store.valueAt(slot), store.valueLength(slot));
@@ -373,7 +387,7 @@ public final class VersionedStore {
         if (asOfMs < 0 || asOfMs < nowMs - retentionMs) {
             return null;
         }
-        for (long segment = segmentOf(asOfMs); segment <= segmentOf(Math.max(0, nowMs)); segment++) {
+        for (long segment = firstSegment(asOfMs); segment != Long.MAX_VALUE; segment = storeSegments.after(segment)) {
             compose(segment, key, 0, key.length);
             byte[] found = store.get(Arrays.copyOf(composed, composedLength));
             if (found != null && row.read(found, 0, found.length).seekEndAfter(asOfMs)) {
@@ -398,7 +412,7 @@ public final class VersionedStore {
         List<Version> found = new ArrayList<>();
         long nowMs = storeSegments.streamTimeMs();
         long firstMs = Math.max(Math.max(0, fromMs), nowMs - retentionMs);
-        for (long segment = segmentOf(firstMs); segment <= segmentOf(Math.max(0, nowMs)); segment++) {
+        for (long segment = firstSegment(firstMs); segment != Long.MAX_VALUE; segment = storeSegments.after(segment)) {
             compose(segment, key, 0, key.length);
             byte[] stored = store.get(Arrays.copyOf(composed, composedLength));
             if (stored != null) {

@@ -1,6 +1,5 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
@@ -20,6 +19,7 @@ import io.splashdam.streams.engine.stores.StoreViews;
 import io.splashdam.streams.engine.stores.TableFormats;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.task.RequiredSerdes;
+import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.testing.MemoryLog;
 import io.splashdam.streams.engine.testing.PatternSources;
 import io.splashdam.streams.engine.testing.StoredRecord;

@@ -1,15 +1,12 @@
 package io.splashdam.streams;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.apache.kafka.common.serialization.Serdes;
-import io.splashdam.streams.kstream.Grouped;
 import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KGroupedStream;
@@ -30,10 +27,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backfill of shuffled records gives the results of an ordinary run of the sorted ones. */
 class BackfillIT {
@@ -91,11 +91,11 @@ class BackfillIT {
     }
 
     private static KStream<String, String> priced(StreamsBuilder builder, KStream<String, String> rides) {
-        var versions = Stores.persistentVersionedKeyValueStore("prices", Duration.ofHours(6));
+        var versions = Stores.persistentVersionedKeyValueStore("prices", MINUTE.multipliedBy(10));
         return rides.leftJoin(
-                        builder.table("prices", Materialized.<String, String>as(versions)),
-                        (ride, price) -> "priced " + ride + " " + price,
-                        Joined.<String, String, String>as("priced").withGracePeriod(MINUTE));
+                builder.table("prices", Materialized.<String, String>as(versions)),
+                (ride, price) -> "priced " + ride + " " + price,
+                Joined.<String, String, String>as("priced").withGracePeriod(MINUTE));
     }
 
     private static void write(String name, KTable<Windowed<String>, Long> counts) {
@@ -105,7 +105,13 @@ class BackfillIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, false, true", "EMBEDDED, false, false", "EMBEDDED, true, false", "MEMBER, true, true", "MEMBER, false, false"})
+    @CsvSource({
+        "EMBEDDED, false, true",
+        "EMBEDDED, false, false",
+        "EMBEDDED, true, false",
+        "MEMBER, true, true",
+        "MEMBER, false, false"
+    })
     void orderOfTheInputDoesNotMatter(Mode mode, boolean hasWatermarks, boolean endsInBackfill) throws Exception {
         Random random = new Random(1);
         List<Event> events = new ArrayList<>();
@@ -171,10 +177,23 @@ class BackfillIT {
         KStream<String, String> rides = builder.stream("rides");
         var minutes = rides.groupByKey().windowedBy(TimeWindows.ofSizeWithNoGrace(MINUTE));
         return switch (operator) {
-            case "window" -> minutes.emitStrategy(EmitStrategy.onWindowClose()).count().toStream();
-            case "session" -> rides.groupByKey().windowedBy(SessionWindows.ofInactivityGapWithNoGrace(MINUTE)).emitStrategy(EmitStrategy.onWindowClose()).count().toStream();
-            case "suppress" -> minutes.count().suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded())).toStream();
-            case "join" -> rides.leftJoin(builder.stream("payments"), (ride, payment) -> ride, JoinWindows.ofTimeDifferenceWithNoGrace(MINUTE));
+            case "window" ->
+                minutes.emitStrategy(EmitStrategy.onWindowClose()).count().toStream();
+            case "session" ->
+                rides.groupByKey()
+                        .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(MINUTE))
+                        .emitStrategy(EmitStrategy.onWindowClose())
+                        .count()
+                        .toStream();
+            case "suppress" ->
+                minutes.count()
+                        .suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
+                        .toStream();
+            case "join" ->
+                rides.leftJoin(
+                        builder.stream("payments"),
+                        (ride, payment) -> ride,
+                        JoinWindows.ofTimeDifferenceWithNoGrace(MINUTE));
             default -> priced(builder, rides);
         };
     }

@@ -1,31 +1,31 @@
 package io.splashdam.streams;
 
-import java.util.Locale;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.splashdam.streams.kstream.Async;
-import io.splashdam.streams.kstream.KStream;
-import java.util.concurrent.CompletableFuture;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.JoinWindows;
-import io.splashdam.streams.kstream.Joined;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A late record of a join never becomes a wrong result, neither on a broker nor in the test driver. */
 class LateJoinIT {
@@ -81,7 +81,9 @@ class LateJoinIT {
                     .isEqualTo(rig.lines.values("out"));
             assertThat(String.join(" ", rig.lines.values("late"))).isEqualTo(saved);
             assertThat(app.savedRecords()).hasSameSizeAs(rig.lines.values("late"));
-            assertThat(app.droppedRecords().stream().map(each -> each.cause().name()).collect(Collectors.joining()))
+            assertThat(app.droppedRecords().stream()
+                            .map(each -> each.cause().name())
+                            .collect(Collectors.joining()))
                     .isEqualTo(dropped);
         }
     }
@@ -95,7 +97,8 @@ class LateJoinIT {
         KStream<String, String> ratings = builder.stream("ratings");
         switch (path) {
             case "repartition" -> paid = paid.repartition();
-            case "call" -> paid = paid.mapAsync((key, value, call) -> CompletableFuture.supplyAsync(() -> value), Async.ordered());
+            case "call" ->
+                paid = paid.mapAsync((key, value, call) -> CompletableFuture.supplyAsync(() -> value), Async.ordered());
             case "cycle" -> {
                 // Puts both joins into the same task.
                 ratings.merge(builder.stream("payments")).foreach((key, value) -> {});
@@ -107,16 +110,27 @@ class LateJoinIT {
             }
             default -> {}
         }
-        paid.leftJoin(ratings, (ride, rating) -> ride + "+" + rating, JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMillis(5)))
+        paid.leftJoin(
+                        ratings,
+                        (ride, rating) -> ride + "+" + rating,
+                        JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMillis(5)))
                 .to("out");
     }
 
     /** Unpaid rides leave the first join long after the window of the second one. */
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, direct", "EMBEDDED, repartition", "EMBEDDED, call", "EMBEDDED, cycle", "EMBEDDED, topic", "MEMBER, repartition"})
+    @CsvSource({
+        "EMBEDDED, direct",
+        "EMBEDDED, repartition",
+        "EMBEDDED, call",
+        "EMBEDDED, cycle",
+        "EMBEDDED, topic",
+        "MEMBER, repartition"
+    })
     void secondJoinWaitsForTheRecordsThatTheFirstOneHolds(Mode mode, String path) throws Exception {
         try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"))) {
-            List.of("rides", "payments", "ratings", "paid").forEach(topic -> rig.client.createTopic(topic, 3, Map.of()));
+            List.of("rides", "payments", "ratings", "paid")
+                    .forEach(topic -> rig.client.createTopic(topic, 3, Map.of()));
             List<String> expected = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
                 long timeMs = 10 + 20L * i + 1_000 * (i / 7);
@@ -157,7 +171,8 @@ class LateJoinIT {
             List.of("rides", "payments", "ratings").forEach(topic -> rig.client.createTopic(topic, 3, Map.of()));
             List<String> expected = new ArrayList<>();
             for (int i = 0; i < 8; i++) {
-                for (String record : "ratings:9 rides:10 ratings:100 rides:109 payments:300 ratings:301".split(" ", -1)) {
+                for (String record :
+                        "ratings:9 rides:10 ratings:100 rides:109 payments:300 ratings:301".split(" ", -1)) {
                     String[] fields = record.split(":", -1);
                     String key = (path.equals("cycle") && !fields[0].equals("ratings") ? "K" : "k") + i;
                     long timeMs = 1_000L * i + Long.parseLong(fields[1]);
@@ -170,7 +185,60 @@ class LateJoinIT {
             catchUp(rig.start(Mode.EMBEDDED, builder -> chain(builder, path)));
 
             assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(expected);
-            assertThat(driver.createOutputTopic("out", text, text).readValuesToList()).isEqualTo(expected);
+            assertThat(driver.createOutputTopic("out", text, text).readValuesToList())
+                    .isEqualTo(expected);
+        }
+    }
+
+    private static void price(StreamsBuilder builder, UnaryOperator<KStream<String, String>> before) {
+        var versions = Stores.persistentVersionedKeyValueStore("prices", Duration.ofMillis(50));
+        before.apply(builder.stream("in"))
+                .leftJoin(
+                        builder.table("prices", Materialized.<String, String>as(versions)),
+                        (order, price) -> order + price)
+                .to("out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "STANDALONE, true"})
+    void rowInTheFutureDoesNotEndTheHistoryOfATable(Mode mode, boolean isStateLost) throws Exception {
+        try (Rig rig = new Rig(temp, Map.of("log.message.timestamp.after.max.ms", "" + Long.MAX_VALUE))) {
+            rig.create("prices");
+            long nextYearMs = System.currentTimeMillis() + Duration.ofDays(365).toMillis();
+            rig.lines.writeByKey("prices", "a", "@1", 100);
+            rig.lines.writeByKey("prices", "a", "@9", nextYearMs);
+            rig.lines.writeByKey("prices", "a", "@2", 110);
+            rig.lines.writeByKey("prices", "b", "@3", 120);
+            try (KafkaStreams first = rig.start(mode, builder -> price(builder, UnaryOperator.identity()))) {
+                catchUp(first);
+            }
+            List.of("a", "b", "c").forEach(key -> rig.lines.writeByKey("in", key, key, 130));
+            rig.lines.writeByKey("in", "a", "earlier", 105);
+            rig.lines.writeByKey("in", "c", "late", 69);
+
+            KafkaStreams app = rig.start(
+                    mode,
+                    builder -> price(builder, UnaryOperator.identity()),
+                    "state.dir",
+                    temp.resolve(isStateLost ? "new" : "").toString());
+            catchUp(app);
+
+            assertThat(rig.lines.values("out")).containsExactly("a@2", "b@3", "cnull", "earlier@1");
+        }
+    }
+
+    @Test
+    void historyOfATableWaitsForADelayedRecord() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("prices");
+            rig.lines.writeByKey("prices", "k", "@1", 100);
+            rig.lines.writeByKey("in", "k", "order", 110);
+            rig.lines.writeByKey("prices", "k", "@2", 200);
+            rig.lines.writeByKey("prices", "k", "@3", 900);
+
+            rig.start(Mode.EMBEDDED, builder -> price(builder, orders -> orders.delay(Duration.ofMillis(200))));
+
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("order@1"));
         }
     }
 
@@ -182,15 +250,8 @@ class LateJoinIT {
             rig.lines.writeByKey("prices", "k", "@6", 90);
             rig.lines.writeByKey("in", "k", "new", 100);
             rig.lines.writeByKey("in", "k", "old", 10);
-            var versions = Stores.persistentVersionedKeyValueStore("prices", Duration.ofMillis(50));
 
-            KafkaStreams app = rig.start(
-                    Mode.EMBEDDED,
-                    builder -> builder.<String, String>stream("in")
-                            .leftJoin(
-                                    builder.table("prices", Materialized.<String, String>as(versions)),
-                                    (order, price) -> order + price)
-                            .to("out"));
+            KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> price(builder, UnaryOperator.identity()));
             catchUp(app);
 
             assertThat(rig.lines.values("out")).containsExactly("new@6");

@@ -100,7 +100,10 @@ final class OrderExamples {
 
     void grace() {
         observe(stream("a")
-                .leftJoin(stream("b"), (left, right) -> left + "+" + right, JoinWindows.ofTimeDifferenceAndGrace(TEN, TEN)));
+                .leftJoin(
+                        stream("b"),
+                        (left, right) -> left + "+" + right,
+                        JoinWindows.ofTimeDifferenceAndGrace(TEN, TEN)));
     }
 
     void localExchange() {

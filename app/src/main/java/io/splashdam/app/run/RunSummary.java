@@ -1,10 +1,10 @@
 package io.splashdam.app.run;
 
-import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Table;
 import io.splashdam.streams.DroppedRecords;
+import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.metrics.AppMeter.Totals;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -34,12 +34,7 @@ record RunSummary(List<KafkaStreams> apps) {
                     received(app, node -> node instanceof SinkNode sink && !topology.isRepartition(sink.topic()));
             long deadLetters = dropped(app, cause -> cause == Cause.DEAD_LETTER);
             long lost = dropped(app, cause -> cause != Cause.DEAD_LETTER && cause != Cause.LATE_FOR_SOME_WINDOWS);
-            table.row(
-                    id(app),
-                    read,
-                    written,
-                    sum(app.savedRecords().stream()) + deadLetters,
-                    lost);
+            table.row(id(app), read, written, sum(app.savedRecords().stream()) + deadLetters, lost);
         }
         if (!table.isEmpty()) {
             table.print(out);

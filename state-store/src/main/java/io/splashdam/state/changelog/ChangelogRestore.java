@@ -9,7 +9,9 @@ import io.splashdam.state.StateStores;
 import io.splashdam.state.StateWrite;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoredHeaders;
+import io.splashdam.state.VersionChanges;
 import io.splashdam.state.VersionedStore;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -148,6 +150,7 @@ public final class ChangelogRestore {
         }
         keys.accept(key, keyAt, keyLength);
         if (versions != null) {
+            versions.advance(receiver.streamTimeMs(timestampMs));
             versions.restore(key, keyAt, keyLength, timestampMs, bytes, valueAt, valueLength);
             return;
         }
@@ -188,7 +191,17 @@ public final class ChangelogRestore {
 
         @Override
         public boolean needsHeaders() {
-            return store.spec().layout().hasHeaders();
+            return versions != null || store.spec().layout().hasHeaders();
+        }
+
+        /** Returns the time to which the current record has advanced a versioned store. */
+        long streamTimeMs(long timestampMs) {
+            for (HeaderEntry header : headers) {
+                if (header.key.equals(VersionChanges.STREAM_TIME) && header.value != null) {
+                    return Long.parseLong(new String(header.value, StandardCharsets.UTF_8));
+                }
+            }
+            return timestampMs;
         }
 
         @Override

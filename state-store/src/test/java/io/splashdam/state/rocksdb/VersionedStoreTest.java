@@ -168,8 +168,9 @@ class VersionedStoreTest {
 
         void addChangesOf(StateStores stores) {
             Objects.requireNonNull(stores.store("v").versionChanges())
-                    .forEach((timeMs, bytes, keyAt, keyLength, valueAt, valueLength) -> records.add(new Change(
-                            copy(bytes, keyAt, keyLength), timeMs, copyOrNull(bytes, valueAt, valueLength))));
+                    .forEach((timeMs, streamTimeMs, bytes, keyAt, keyLength, valueAt, valueLength) ->
+                            records.add(new Change(
+                                    copy(bytes, keyAt, keyLength), timeMs, copyOrNull(bytes, valueAt, valueLength))));
             stores.commit(Map.of("v", (long) records.size()));
         }
 

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.runtime.EndMarks;
 import io.splashdam.streams.engine.runtime.Engine;
 import io.splashdam.streams.engine.runtime.GroupLayout;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -73,7 +73,8 @@ public final class EndOfInput {
                 if (part.nodes().get(i) instanceof ProcessorNode node
                         && !node.stores().isEmpty()) {
                     for (Predicate<TaskId> tasks : inTurns(part.id(), node.name())) {
-                        steps.add(new Step(tasks, node.name(), EndMarks.of(i + 1, keepsWindows), awaited.contains(node.name())));
+                        steps.add(new Step(
+                                tasks, node.name(), EndMarks.of(i + 1, keepsWindows), awaited.contains(node.name())));
                     }
                 }
             }
@@ -111,7 +112,8 @@ public final class EndOfInput {
                         && EndMarks.areAllSet(
                                 app.context().logClient(),
                                 app.context().applicationId(),
-                                app.started().topology().sourceTopics(), EndMarks.ofAll(keepsWindows))) {
+                                app.started().topology().sourceTopics(),
+                                EndMarks.ofAll(keepsWindows))) {
                     break;
                 }
                 pause("the active instance has not ended its input. Each instance has to call endInput");

@@ -121,10 +121,10 @@ final class StreamStreamJoins<K, V1, V2, R> {
                 ? addWaiting(leftGenerated, keys, leftSide)
                 : null;
         boolean isLateKept = how.lateTopic() != null;
-        var leftPlan =
-                new StreamStreamJoin.SideConfig(windows, true, isLeftOuter, leftSide, rightSide, waiting, isLateKept, joiner);
-        var rightPlan =
-                new StreamStreamJoin.SideConfig(windows, false, isRightOuter, leftSide, rightSide, waiting, isLateKept, joiner);
+        var leftPlan = new StreamStreamJoin.SideConfig(
+                windows, true, isLeftOuter, leftSide, rightSide, waiting, isLateKept, joiner);
+        var rightPlan = new StreamStreamJoin.SideConfig(
+                windows, false, isRightOuter, leftSide, rightSide, waiting, isLateKept, joiner);
         addBuffer(leftBuffer, left, leftPlan);
         addBuffer(rightBuffer, right, rightPlan);
         addLate(leftBuffer, leftSide);
@@ -157,10 +157,7 @@ final class StreamStreamJoins<K, V1, V2, R> {
 
     private void addBuffer(String name, String parent, StreamStreamJoin.SideConfig side) {
         graph.add(new ProcessorNode(
-                name,
-                List.of(parent),
-                JoinBuffer.of(side),
-                List.of(side.mine().store())));
+                name, List.of(parent), JoinBuffer.of(side), List.of(side.mine().store())));
     }
 
     /**

@@ -22,6 +22,7 @@ import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.time.TimedTask;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -263,7 +265,9 @@ public final class Task implements TimedTask, AutoCloseable {
         long endMs = keepsWindows ? clock.of(node).dueMs() : Long.MAX_VALUE;
         long limit = meter.records() + MAX_CLOSING_RECORDS;
         return call(node, operator -> {
-            for (long nextMs = operator.nextClosingMs(); nextMs >= 0 && nextMs < endMs; nextMs = operator.nextClosingMs()) {
+            for (long nextMs = operator.nextClosingMs();
+                    nextMs >= 0 && nextMs < endMs;
+                    nextMs = operator.nextClosingMs()) {
                 if (meter.records() >= limit) {
                     return false;
                 }
@@ -436,10 +440,15 @@ public final class Task implements TimedTask, AutoCloseable {
         VersionChanges versions = store.versionChanges();
         Row change = Row.reusable();
         if (versions != null) {
-            versions.forEach((timeMs, bytes, keyAt, keyLength, valueAt, valueLength) -> {
+            versions.forEach((timeMs, streamTimeMs, bytes, keyAt, keyLength, valueAt, valueLength) -> {
                 change.key().wrapBytes(bytes, keyAt, keyLength);
                 change.value().wrapBytes(bytes, valueAt, valueLength);
-                changelog.append(id.partition(), change.reuse(timeMs, List.of(), null));
+                List<Header> headers = streamTimeMs >= timeMs
+                        ? List.of()
+                        : List.of(new RecordHeader(
+                                VersionChanges.STREAM_TIME,
+                                Long.toString(streamTimeMs).getBytes(StandardCharsets.UTF_8)));
+                changelog.append(id.partition(), change.reuse(timeMs, headers, null));
             });
             return;
         }

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.metrics.AppMeter;
@@ -29,12 +30,12 @@ import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.time.TaskClock;
+import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
-import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import io.splashdam.streams.errors.ExceptionHandlers;
@@ -335,7 +336,7 @@ public final class TaskBuilder {
                     .forEach(name ->
                             stores.store(name).setClock(taskProgress.clock().of(node.name())::timeOf));
         }
-        if (environment.order().isBackfill() && node.stores().stream().anyMatch(this::closesByTime)) {
+        if (environment.order().isBackfill() && closesByTime(node)) {
             taskProgress.clock().of(node.name()).stop(taskProgress.operatorTimes());
         }
         return meter.of(node.name()).call(() -> factory.create(new Context(node, stores)));
@@ -381,10 +382,13 @@ public final class TaskBuilder {
         return TaskOrder.isByTime(environment.serdes().appConfigs());
     }
 
-    /** Returns true for a store with windows, or with records that event time releases. */
-    private boolean closesByTime(String store) {
-        StoreSerdes meaning = topology.storeSerdes(store);
-        return !meaning.windows().isEmpty() || meaning.release() == StoreSerdes.Release.BY_EVENT_TIME;
+    /** Returns true for an operator of the DSL with windows, with a history, or with records that event time releases. */
+    private boolean closesByTime(ProcessorNode node) {
+        return new Upstream(topology).hasWindows(node)
+                || (!node.operator().isCustom()
+                        && node.stores().stream()
+                                .flatMap(store -> topology.storeSpec(store).stream())
+                                .anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED));
     }
 
     /** A reader waits only for the writers that the plan knows. */

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.topology.Profile;
-import java.util.Map;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.topology.Profile;
+import java.util.Map;
 import java.util.function.LongPredicate;
 
 /**

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import java.util.Collection;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,8 +98,10 @@ public final class GroupClock {
 
     private static boolean leadsBack(String topic, Collection<SubTopology> upstreamFirst) {
         return upstreamFirst.stream()
-                .dropWhile(part -> part.sources().stream().noneMatch(source -> source.topics().contains(topic)))
-                .anyMatch(part -> part.sinks().stream().anyMatch(sink -> sink.topic().equals(topic)));
+                .dropWhile(part -> part.sources().stream()
+                        .noneMatch(source -> source.topics().contains(topic)))
+                .anyMatch(part ->
+                        part.sinks().stream().anyMatch(sink -> sink.topic().equals(topic)));
     }
 
     private static long oldestHeldMs(List<EventClock> sinks) {
@@ -140,12 +142,12 @@ public final class GroupClock {
         }
         boolean hasForwarded = false;
         for (int pass = 0; pass < passes; pass++) {
-        for (int i = 0; i < upstreamFirst.size(); i++) {
-            if (upstreamFirst.get(i).advanceClocks(Math.max(-1, upToMs))) {
-                hasForwarded = true;
-                drainExchanges.run();
+            for (int i = 0; i < upstreamFirst.size(); i++) {
+                if (upstreamFirst.get(i).advanceClocks(Math.max(-1, upToMs))) {
+                    hasForwarded = true;
+                    drainExchanges.run();
+                }
             }
-        }
         }
         return hasForwarded;
     }

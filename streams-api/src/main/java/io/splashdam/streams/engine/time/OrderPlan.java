@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.time;
 
-import io.splashdam.streams.engine.topology.TopologyNode;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

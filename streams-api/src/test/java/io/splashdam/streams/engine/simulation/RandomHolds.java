@@ -125,8 +125,11 @@ final class RandomHolds {
         describe("  outerJoin of both, " + differenceMs);
         JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(differenceMs), grace());
         return new Chain(
-                left.stream().outerJoin(right.stream(), Values::combine, windows).filter((key, value) -> !key.equals(END)),
-                input -> PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, true));
+                left.stream()
+                        .outerJoin(right.stream(), Values::combine, windows)
+                        .filter((key, value) -> !key.equals(END)),
+                input -> PlainLoops.join(
+                        left.records().apply(input), right.records().apply(input), differenceMs, true));
     }
 
     private Chain source() {
@@ -288,8 +291,8 @@ final class RandomHolds {
                         : left.stream().join(right.stream(), Values::combine, windows, joined))
                 .to(RESULTS);
         pipeline.outputs().put(RESULTS, Pipeline.Kind.STREAM);
-        return input ->
-                Results.records(PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, isOuter));
+        return input -> Results.records(
+                PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, isOuter));
     }
 
     /** In live input, a partition without records keeps the watermark back, and so do held records. */

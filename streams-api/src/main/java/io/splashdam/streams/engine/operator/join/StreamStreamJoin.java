@@ -82,7 +82,9 @@ public final class StreamStreamJoin implements Operator {
             Joiner joiner) {
         /** Returns false if late records and those without a match are treated as in Kafka Streams. */
         boolean isExact(TaskProgress progress, RawWindowStore ofAnySide) {
-            return isLateKept || progress.usesWatermarks() || ofAnySide.entries().hasClock();
+            return isLateKept
+                    || progress.usesWatermarks()
+                    || ofAnySide.entries().hasClock();
         }
 
         /** Returns for how long before a record of this side its partners can occur. */
@@ -174,7 +176,10 @@ public final class StreamStreamJoin implements Operator {
         try (WaitingRecords.Cursor cursor = waiting.cursor(time.scanFromMs())) {
             for (int count = 1; cursor.next(); count++) {
                 if (count == CLOSING_STEP_RECORDS) {
-                    return cursor.waiting().timestampMs() + Math.max(beforeMs, afterMs) + plan.windows().gracePeriodMs() + 1;
+                    return cursor.waiting().timestampMs()
+                            + Math.max(beforeMs, afterMs)
+                            + plan.windows().gracePeriodMs()
+                            + 1;
                 }
             }
         }
