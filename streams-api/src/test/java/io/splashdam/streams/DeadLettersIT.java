@@ -30,6 +30,8 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What cannot be handled is in the dead-letter topic once, and what can be is counted once. */
 class DeadLettersIT {
@@ -59,6 +61,35 @@ class DeadLettersIT {
                 .toStream()
                 .to("counted", Produced.with(words, Serdes.Long()));
         return builder.build();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"local, false, #word", "packed, false, #word", "packed, true, ''"})
+    void letterBehindACountHasItsValueIfASerdeCanWriteIt(String exchange, boolean isOfOtherType, String value)
+            throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("dead");
+            rig.lines.writeByKey("in", "k", "#word");
+
+            Rig.catchUp(rig.start(
+                    Rig.Mode.EMBEDDED,
+                    builder -> builder.<String, String>stream("in")
+                            .<Object>mapValues(word -> isOfOtherType ? List.of(word) : word)
+                            .groupBy((key, word) -> "#all")
+                            .count()
+                            .toStream()
+                            .foreach((key, count) -> checked(key, "#")),
+                    "exchange",
+                    exchange,
+                    "statestore.cache.max.bytes",
+                    0,
+                    "processing.exception.handler",
+                    "continue",
+                    "errors.dead.letter.queue.topic.name",
+                    "dead"));
+
+            assertThat(rig.lines.values("dead")).containsExactly(value);
+        }
     }
 
     private static String checked(String text, String poison) {

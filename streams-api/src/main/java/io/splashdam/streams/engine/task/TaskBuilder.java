@@ -366,6 +366,11 @@ public final class TaskBuilder {
                         serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde()),
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
         TopicSink operator = new TopicSink(sink, topicInLog(topic), target, format, policy, partition);
+        if (!format.hasValues()
+                && environment.handlers().deadLetterTopic() != null
+                && (sink.valueSerde() != null || serdes.value() != null)) {
+            operator.keepUnreadValues(Codecs.forTopic(serdes.value(sink.name(), sink.valueSerde()), topicInLog(topic)));
+        }
         if (order.hasPositions(topic)) {
             operator.setPositions(
                     environment.order().sequencer(),

@@ -50,6 +50,9 @@ final class TopicSink implements Operator {
     private final Row out = Row.reusable();
     private long bytesWithoutKey;
 
+    /** Writes the values that only a dead letter would need. Null if they are left out. */
+    private @Nullable Codec<?> unreadValues;
+
     /** Null if the records need no positions. */
     private @Nullable Sequencer sequencer;
 
@@ -89,6 +92,11 @@ final class TopicSink implements Operator {
         clock = ofSink;
         sequencer = positions;
         writerInHeader = writer;
+    }
+
+    /** Writes values although no operator reads them, so that the dead letters of later operators have them. */
+    void keepUnreadValues(Codec<?> codec) {
+        unreadValues = codec;
     }
 
     @Override
@@ -155,7 +163,7 @@ final class TopicSink implements Operator {
 
     private void serializeValue(Row in) {
         if (!format.hasValues()) {
-            out.value().wrap(value.array(), 0, in.value().isNull() ? -1 : 0, format.value());
+            serializeUnread(in.value());
         } else if (format.hasChanges()) {
             value.clear();
             changes.encode(in, format.value(), value);
@@ -163,6 +171,21 @@ final class TopicSink implements Operator {
         } else {
             serialize(in.value(), format.value(), value, out.value());
         }
+    }
+
+    private void serializeUnread(Field unread) {
+        if (unreadValues != null && !unread.isNull()) {
+            try {
+                serialize(unread, unreadValues, value, out.value());
+                if (!out.value().isNull()) {
+                    return;
+                }
+            } catch (RuntimeException e) {
+                // These values need no serde, so the default one may be for another type.
+                unreadValues = null;
+            }
+        }
+        out.value().wrap(value.array(), 0, unread.isNull() ? -1 : 0, format.value());
     }
 
     private static void serialize(Field field, Codec<?> codec, ByteSink buffer, Field into) {
