@@ -153,16 +153,14 @@ class GrowingTopicsIT {
                 builder -> builder.<String, String>stream("in")
                         .repartition(Repartitioned.numberOfPartitions(2))
                         .merge(builder.stream("other"))
-                        .groupByKey()
-                        .reduce(String::concat)
-                        .toStream()
                         .to("out")));
 
         rig.grow("other", 2);
         // This key belongs to the new partition.
         IntStream.range(0, 10).forEach(i -> rig.lines.writeByKey(i % 2 == 0 ? "other" : "in", "d", "" + i, i));
 
-        Rig.eventually(() -> assertThat(rig.lines.values("out")).endsWith("0123456789"));
+        Rig.eventually(
+                () -> assertThat(String.join("", rig.lines.values("out"))).isEqualTo("0123456789"));
     }
 
     @ParameterizedTest

@@ -94,6 +94,19 @@ class KeptOrRefusedOrderIT {
                 "exchange=topic");
     }
 
+    @Test
+    void mergedTopicsNeedTheSameNumberOfPartitionsBeforeAStore() throws Exception {
+        rig.grow("rows", 2);
+        expectRefusal(
+                builder -> builder.stream("in")
+                        .merge(builder.stream("rows"))
+                        .groupByKey()
+                        .count(),
+                "exchange",
+                "packed",
+                "topic in with 1 and topic rows with 2 partitions");
+    }
+
     private void expectRefusal(Consumer<StreamsBuilder> topology, String key, String value, String text)
             throws InterruptedException {
         assertThatThrownBy(() -> rig.start(Mode.MEMBER, topology, key, value))

@@ -204,6 +204,9 @@ final class TopicWatch implements AutoCloseable {
                 .withAddedPartitions(added(sourcePartitions))
                 .withOrder(order(topology), count);
         ChangeCheck.expectOrder(config, tasks.order());
+        if (config.text("processing.order").equals("time")) {
+            tasks.expectKeysInOneTask(topology, count);
+        }
         createRepartitionTopics(tasks);
         tasks.repartitionPartitionCounts()
                 .forEach((name, planned) -> partitions.put(Exchange.physical(config.applicationId(), name), planned));

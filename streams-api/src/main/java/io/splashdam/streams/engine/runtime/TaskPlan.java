@@ -3,12 +3,18 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
+import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.FlushStages;
+import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,8 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Defines which sub-topologies run together, in which order, and how many tasks each of them has. Immutable.
@@ -183,6 +191,42 @@ public record TaskPlan(
                 .map(part -> partitions.getOrDefault(part.id(), otherwise))
                 .findFirst()
                 .orElse(otherwise);
+    }
+
+    /**
+     * Refuses merged streams with different numbers of partitions before a store of the DSL. Two tasks would each have a part
+     * of a key's records. Kafka Streams checks only joins.
+     *
+     * @throws StartFailure if there are any
+     */
+    public void expectKeysInOneTask(ProcessorTopology topology, ToIntFunction<String> partitionCount) {
+        ToIntFunction<String> count = topic -> topology.isRepartition(topic)
+                ? repartitionPartitionCounts.getOrDefault(topic, 0)
+                : partitionCount.applyAsInt(topic);
+        Upstream upstream = new Upstream(topology);
+        for (SubTopology part : topology.subTopologies()) {
+            for (TopologyNode node : part.nodes()) {
+                if (node instanceof ProcessorNode user
+                        && !user.operator().isCustom()
+                        && !Collections.disjoint(user.stores(), part.storesByKey())) {
+                    Map<Integer, String> topics = new TreeMap<>();
+                    upstream.inTask(List.of(node))
+                            .flatMap(each -> each instanceof SourceNode source
+                                    ? source.topics().stream().max(Comparator.comparingInt(count)).stream()
+                                    : Stream.empty())
+                            .forEach(topic ->
+                                    topics.put(count.applyAsInt(topic), topic + " with " + count.applyAsInt(topic)));
+                    if (topics.size() > 1) {
+                        throw new StartFailure(
+                                StartFailure.Kind.INVALID_TOPOLOGY,
+                                "Operator " + topology.nodeLabel(node.name()) + " gets the records of topic "
+                                        + String.join(" and topic ", topics.values())
+                                        + " partitions, so several tasks would have state for the same key. Put repartition() behind"
+                                        + " the merge, give the topics the same number of partitions, or set processing.order=arrival");
+                    }
+                }
+            }
+        }
     }
 
     /** Returns the total number of tasks. */

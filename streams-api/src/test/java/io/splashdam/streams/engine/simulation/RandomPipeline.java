@@ -30,7 +30,10 @@ final class RandomPipeline {
             long seed = random.nextLong();
             try {
                 Pipeline pipeline = of(seed, calls);
-                pipeline.applications().values().forEach(topology -> TaskPlan.of(topology, pipeline::partitionCount));
+                pipeline.applications()
+                        .values()
+                        .forEach(topology -> TaskPlan.of(topology, pipeline::partitionCount)
+                                .expectKeysInOneTask(topology, pipeline::partitionCount));
                 if (pipeline.applications().keySet().stream()
                         .noneMatch(id -> pipeline.exchanges(id).isEmpty() || pipeline.hasHolds(id))) {
                     return seed;
