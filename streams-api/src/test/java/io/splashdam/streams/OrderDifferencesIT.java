@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
         header            | a:k:10                                    | ''            | ''            | splashdam.position
         partitionTime     | a:k:10 b:k:20                             | 1 2           | 1 2           | 1 1
         updates           | a:k:10 a:k:20 a:k:30                      | 3             | 3             | 1 2 3
+        initialValue      | a:k:10 a:x:20                             | 1 1           | 1 1           | 1 2
         expiredSession    | a:k:10 a:x:25 a:k:18                      | 10+18         | 10+18         | ''
         sessionAtItsLimit | a:k:10 a:x:20 a:k:20                      | ''            | ''            | 10+20
         unmatched         | a:k:10 a:k:15 a:k:18 a:k:21 a:k:26        | 10+null       | 10+null       | 10+null 15+null

@@ -13,6 +13,7 @@ import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.Processor;
 import io.splashdam.streams.processor.api.ProcessorContext;
 import io.splashdam.streams.processor.api.Record;
+import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.SessionStore;
 import io.splashdam.streams.state.Stores;
 import java.time.Duration;
@@ -79,6 +80,22 @@ final class OrderExamples {
 
     void updates() {
         observe(stream("a").groupByKey().count().toStream().mapValues(count -> "" + count));
+    }
+
+    void initialValue() {
+        observe(builder.<String, String>stream("a")
+                .groupByKey()
+                .aggregate(
+                        () -> "",
+                        (key, value, all) -> value,
+                        Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("last")
+                                .withCachingDisabled())
+                .groupBy((key, value) -> KeyValue.pair("keys", value))
+                .count(Materialized.<String, Long, KeyValueStore<Bytes, byte[]>>as("keys")
+                        .withCachingDisabled())
+                .toStream()
+                .peek((key, count) -> arrived.incrementAndGet())
+                .mapValues(count -> "" + count));
     }
 
     void expiredSession() {

@@ -382,10 +382,7 @@ record RandomOperator(int number, boolean isNamed, Kind kind, Map<Option, Intege
     }
 
     private <S extends StateStore> Materialized<String, String, S> configured(Materialized<String, String, S> plain) {
-        // As in Kafka Streams, a new window without a cache reports an old value, which a regrouping would subtract.
-        boolean needsCache = WINDOWS.contains(kind) && has(Option.REGROUP);
-        Materialized<String, String, S> store =
-                has(Option.NO_CACHE) && !needsCache ? plain.withCachingDisabled() : plain;
+        Materialized<String, String, S> store = has(Option.NO_CACHE) ? plain.withCachingDisabled() : plain;
         store = get(Option.STORAGE) == 2 ? store.withLoggingDisabled() : store;
         return store.withKeySerde(SERDES.get(get(Option.KEYS))).withValueSerde(values());
     }

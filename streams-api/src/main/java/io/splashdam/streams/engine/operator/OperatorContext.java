@@ -105,6 +105,12 @@ public interface OperatorContext {
     /** Returns true if a later operator can observe the order and the number of this node's results. */
     boolean areResultsObserved();
 
+    /**
+     * Returns true if an aggregation without a cache forwards its initial value as the old value of a new key, as in Kafka
+     * Streams. A later {@code groupBy} then subtracts a row that it has never added.
+     */
+    boolean isInitialValueOld();
+
     /** Returns true in the test driver, where no cache holds a change beyond its input record. */
     boolean commitsEachRecord();
 

@@ -579,6 +579,11 @@ public final class TaskBuilder {
         }
 
         @Override
+        public boolean isInitialValueOld() {
+            return !isOrderOfTime() && !order.isOrdered(part.id());
+        }
+
+        @Override
         public boolean areResultsObserved() {
             return part.childrenOf(node.name()).stream().anyMatch(child -> order.needsOrder(part, child.name()));
         }

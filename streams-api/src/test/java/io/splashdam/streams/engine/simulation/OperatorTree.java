@@ -115,10 +115,15 @@ final class OperatorTree {
         int below = depth - 1;
         KTable<String, String> table = switch (random.nextInt(11)) {
             case 0 -> stream(below).toTable();
-            case 1 -> grouped(below).count().mapValues(Values::text);
+            // Without these filters, Kafka Streams would subtract initial values; see the example initialValue.
+            case 1 -> grouped(below).count().filter((key, count) -> count > 0).mapValues(Values::text);
             case 2 -> grouped(below).reduce(Values::combine);
             case 3 ->
-                grouped(below).cogroup(APPEND).cogroup(grouped(below), APPEND).aggregate(() -> "");
+                grouped(below)
+                        .cogroup(APPEND)
+                        .cogroup(grouped(below), APPEND)
+                        .aggregate(() -> "")
+                        .filter((key, all) -> !all.isEmpty());
             case 4 -> table(below).filter((key, value) -> Values.hash(value, depth, 3) > 0);
             case 5 -> table(below).join(table(below), Values::combine);
             case 6 -> table(below).leftJoin(table(below), Values::combine);

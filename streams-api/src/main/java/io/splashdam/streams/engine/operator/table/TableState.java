@@ -59,6 +59,7 @@ public final class TableState {
     private final Drops drops;
     private final boolean isCaching;
     private final boolean isOldValueSent;
+    private final boolean isInitialValueOld;
     private final CachedChanges cached;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
@@ -77,6 +78,7 @@ public final class TableState {
         this.isCaching = requirements.allowsCache(context) && store.isCached() && versions == null;
         context.declareTable(store.name(), isCaching);
         this.isOldValueSent = requirements.isOldValueRequired();
+        this.isInitialValueOld = context.isInitialValueOld();
         this.cached = CachedChanges.of(context, this.store);
         if (isOldValueSent && isCaching) {
             this.store.keepCommittedValues();
@@ -170,14 +172,14 @@ public final class TableState {
      * Returns the {@linkplain Row#oldValue old value} for the next change of a slot. It is a copy, because an
      * aggregator may modify its aggregate.
      *
-     * @param initial the old value if the slot has none, as in the aggregations of streams in Kafka Streams
+     * @param initial see {@link OperatorContext#isInitialValueOld}
      */
     @Nullable
     Field oldValue(int slot, @Nullable Object initial) {
         if (!isOldValueSent || isCaching) {
             return null;
         }
-        return store.isPresent(slot) || initial == null
+        return store.isPresent(slot) || initial == null || !isInitialValueOld
                 ? copyOfValue(slot)
                 : Field.of(Field.of(initial).toArray(valueSerde, value), valueSerde);
     }

@@ -46,7 +46,7 @@ final class WindowedTable {
     private final Output output;
     private final TaskProgress progress;
     private final boolean isCaching;
-    private final boolean isCacheDisabled;
+    private final boolean isInitialValueOld;
     private final boolean isOnClose;
     private final boolean mayKeepExpired;
     private final boolean isOldValueSent;
@@ -85,7 +85,7 @@ final class WindowedTable {
         this.cached = CachedChanges.of(context, store);
         this.isOnClose = changes.emit() == Emit.ON_WINDOW_CLOSE;
         this.isCaching = isOnClose || (changes.requirements().allowsCache(context) && spec.isCached());
-        this.isCacheDisabled = !spec.isCached() || !(context.isCaching() || progress.usesWatermarks());
+        this.isInitialValueOld = context.isInitialValueOld();
         context.declareTable(spec.name(), isCaching && !isOnClose);
         this.isOldValueSent = changes.requirements().isOldValueRequired();
         if (isCaching && isOldValueSent && !isOnClose) {
@@ -184,13 +184,13 @@ final class WindowedTable {
     /**
      * Returns a copy of a slot's value as the old value of its next change. Copies nothing if that is not needed.
      *
-     * @param initial the old value if the slot has none and the application has disabled the cache, as in Kafka Streams
+     * @param initial see {@link OperatorContext#isInitialValueOld}
      */
     Field oldValue(int slot, @Nullable Object initial) {
         if (!isOldValueSent || isCaching) {
             return Field.NULL;
         }
-        return store.isPresent(slot) || initial == null || !isCacheDisabled
+        return store.isPresent(slot) || initial == null || !isInitialValueOld
                 ? copyOfValue(slot)
                 : Field.of(Field.of(initial).toArray(valueSerde, value), valueSerde);
     }
