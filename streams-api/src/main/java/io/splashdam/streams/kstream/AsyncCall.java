@@ -1,6 +1,5 @@
 package io.splashdam.streams.kstream;
 
-import java.util.regex.Pattern;
 import org.apache.kafka.common.header.Headers;
 
 /**
@@ -9,36 +8,35 @@ import org.apache.kafka.common.header.Headers;
  * @param topic the topic of the input record
  * @param partition the partition of the input record
  * @param offset the offset of the input record; -1 downstream of a local repartition or a table
- * @param part the index among the records that were derived from the input record, from 0. Each asynchronous step adds
- *     a level: {@code 2-1} is the second record that was derived from the result for the third record.
+ * @param id empty if the record has none
  * @param timestampMs the timestamp of the record, in milliseconds since the epoch
  * @param attempt the number of the attempt, from 1
  */
 public record AsyncCall(
-        String topic, int partition, long offset, String part, long timestampMs, Headers headers, int attempt) {
-    private static final Pattern FIRST_PARTS = Pattern.compile("(-0)+$");
-
-    /** Returns whether the record has an offset, and therefore an {@link #id}. */
+        String topic, int partition, long offset, String id, long timestampMs, Headers headers, int attempt) {
+    /** Returns whether the record has an {@link #id}. */
     public boolean hasId() {
-        return offset >= 0;
+        return !id.isEmpty();
     }
 
     /**
-     * Returns an id of the record that can be used as an idempotency key, such as {@code orders-3-1024}. The id is the
-     * same for each attempt and after a crash. Derived records have a suffix, such as {@code -2} for the third one.
+     * Returns an id that can be used as an idempotency key, such as {@code orders-3-1024-TOPIC_ID}. It names the source
+     * record, also behind repartitionings, delays and joins with a table. Further results of the same record, and those
+     * of branches and of earlier calls, have a suffix.
      *
-     * <p>The id is unique, with one exception: if a stream is merged with the results of its own calls, a record and
-     * its result have the same id.
+     * <p>The id is the same for each attempt, after a crash or a reset, and in every deployment. Two records never have
+     * the same id, as long as the topology and the results of its functions stay the same.
      *
-     * @throws IllegalStateException if the record has no offset
+     * @throws IllegalStateException if the record is not derived from one source record, like an aggregate, the result of
+     *     a join of two streams, or that of a punctuation
      */
+    @Override
     public String id() {
         if (!hasId()) {
             throw new IllegalStateException(
-                    "A record of " + topic
-                            + " has no offset here, and so no id: call the service before the repartitioning or table, or with exchange=packed");
+                    "This record has no id, because a table, an aggregation, a join of streams or a punctuation has produced it."
+                            + " Derive the idempotency key from its content, or write it to a topic and read it again");
         }
-        return topic + "-" + partition + "-" + offset
-                + FIRST_PARTS.matcher("-" + part).replaceFirst("");
+        return id;
     }
 }

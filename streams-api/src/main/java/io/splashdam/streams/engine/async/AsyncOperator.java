@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.async;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.operator.DeferringOperator;
-import io.splashdam.streams.engine.operator.DerivedRecordNumbers;
+
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
@@ -50,7 +50,7 @@ public final class AsyncOperator implements DeferringOperator {
     private final Set<Attempt> inFlight = new LinkedHashSet<>();
     private final Queue<Call> pausing = new PriorityQueue<>(Comparator.comparingLong(call -> call.retryMs));
     private final ByteSink sink = new ByteSink(64);
-    private final DerivedRecordNumbers parts = new DerivedRecordNumbers();
+    
 
     private AsyncOperator(
             OperatorContext context,
@@ -93,7 +93,7 @@ public final class AsyncOperator implements DeferringOperator {
 
     @Override
     public void process(Row in) {
-        Call call = new Call(in, parts.next(in));
+        Call call = new Call(in);
         call.ticket = gate == null ? null : gate.reserve();
         call.at(order.add(call, identity(in, call)));
         begin();

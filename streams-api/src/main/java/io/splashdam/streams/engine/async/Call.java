@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.async;
 
+import java.util.Objects;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Origin;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Call {
     final @Nullable Object key;
     final @Nullable Object value;
-    final String part;
+    
     private final Row row;
 
     private @Nullable QueuedCall<Call> place;
@@ -36,12 +37,12 @@ final class Call {
     @Nullable
     RuntimeException failure;
 
-    /** Copies a row. {@code part} is its number among the records that were derived from the same input record. */
-    Call(Row in, String part) {
-        Origin origin = in.origin();
+    /** Copies a row. */
+    Call(Row in) {
+Origin origin = in.origin();
         this.key = in.key().get();
         this.value = in.value().get();
-        this.part = part;
+        
         this.row = new Row(
                 in.key().copy(),
                 Field.of(value),
@@ -69,7 +70,7 @@ final class Call {
                 origin == null ? -1 : origin.partition().partition(),
                 // Several records that a table has held may have the same position, which therefore identifies none.
                 origin == null || !origin.hasRecord() ? Origin.NO_OFFSET : origin.offset(),
-                part,
+ Objects.requireNonNullElse(origin == null ? null : origin.id(), ""),
                 row.timestampMs(),
                 new RecordHeaders(row.headers()),
                 attempts);
@@ -82,7 +83,6 @@ final class Call {
 
     /** Returns the record with the result of the call. */
     Row output() {
-        Origin origin = row.origin();
-        return row.withValue(result).withOrigin(origin == null ? null : origin.withNumber(part));
-    }
+        return row.withValue(result);
+}
 }

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.delay;
 
-import io.splashdam.streams.engine.operator.DerivedRecordNumbers;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +21,7 @@ public final class Attempts {
 
     /**
      * The topic, partition and offset of the input record, such as {@code orders-3@1024}. The offset is -1 if there is
-     * none. Derived records have a suffix, such as {@code #1} for the second one.
+     * none.
      */
     public static final String ORIGIN = "splashdam.retry.origin";
 
@@ -64,17 +63,17 @@ public final class Attempts {
      * Identifies the input record from which a record was derived.
      *
      * @param offset -1 downstream of a local repartition
-     * @param part the index among the derived records; see {@link DerivedRecordNumbers}
+     *
      */
-    record Position(String topic, int partition, long offset, String part) {
-        private static final Pattern TEXT = Pattern.compile("(.*)-(\\d+)@(-?\\d+)(?:#([-\\d]+))?");
+    record Position(String topic, int partition, long offset) {
+        private static final Pattern TEXT = Pattern.compile("(.*)-(\\d+)@(-?\\d+)(?:#.*)?");
 
-        /** Returns the position of a row that has been numbered, or null if no input record identifies it. */
+        /** Returns the position of a row, or null if no input record identifies it. */
         static @Nullable Position of(Row row) {
             Origin origin = row.origin();
             return origin == null || !origin.hasRecord()
                     ? null
-                    : new Position(origin.topic(), origin.partition().partition(), origin.offset(), origin.number());
+                    : new Position(origin.topic(), origin.partition().partition(), origin.offset());
         }
 
         static Position of(String text) {
@@ -83,17 +82,13 @@ public final class Attempts {
                 throw new IllegalArgumentException(
                         "Expected a header " + ORIGIN + " like orders-3@17, but found " + text);
             }
-            String part = parts.group(4);
-            return new Position(
-                    parts.group(1),
-                    Integer.parseInt(parts.group(2)),
-                    Long.parseLong(parts.group(3)),
-                    part == null ? DerivedRecordNumbers.FIRST : part);
+
+            return new Position(parts.group(1), Integer.parseInt(parts.group(2)), Long.parseLong(parts.group(3)));
         }
 
         @Override
         public String toString() {
-            return topic + "-" + partition + "@" + offset + (part.equals(DerivedRecordNumbers.FIRST) ? "" : "#" + part);
+            return topic + "-" + partition + "@" + offset;
         }
     }
 

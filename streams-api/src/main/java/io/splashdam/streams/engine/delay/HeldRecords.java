@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.delay;
 
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.RecordIds;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
@@ -113,7 +115,7 @@ final class HeldRecords {
         key.writeLong(nextNumber());
         value.clear();
         value.writeLong(in.timestampMs());
-        StoredRow.writeHeaders(in.headers(), value);
+        StoredRow.writeHeaders(RecordIds.headersWithId(in), value);
         write(in.key(), keySerde);
         write(in.value(), valueSerde);
         store.put(store.slot(key.array(), 0, key.size()), value.array(), 0, value.size());
@@ -194,6 +196,9 @@ final class HeldRecords {
         long timestampMs = from.getLong();
         List<Header> headers = StoredRow.readHeaders(from);
         Field heldKey = Field.of(StoredRow.readSized(from), keySerde);
-        return new Row(heldKey, Field.of(StoredRow.readSized(from), valueSerde), timestampMs, headers, null);
+        Field heldValue = Field.of(StoredRow.readSized(from), valueSerde);
+        String id = RecordIds.find(headers);
+        Origin origin = id == null ? null : Origin.unknown().withId(id);
+        return new Row(heldKey, heldValue, timestampMs, RecordIds.without(headers), origin);
     }
 }

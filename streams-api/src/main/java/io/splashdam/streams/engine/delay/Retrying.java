@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.delay;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.delay.Attempts.Position;
-import io.splashdam.streams.engine.operator.DerivedRecordNumbers;
+
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -43,7 +43,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     private final @Nullable OperatorFailureHandler taskHandler;
     private final HeldRecords held;
     private final RetryPolicy plan;
-    private final DerivedRecordNumbers parts = new DerivedRecordNumbers();
+    
 
     /**
      * Defines which failures are retried, how often and when.
@@ -83,8 +83,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
 
     @Override
     public void process(Row in) {
-        Origin origin = in.origin();
-        output.forward(origin == null ? in : in.withOrigin(origin.withNumber(parts.next(in))));
+        output.forward(in);
     }
 
     @Override
@@ -135,11 +134,12 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     /** Forwards a record again, with the position that it had when it first arrived. */
     private void tryAgain(Row due) {
         Position first = Attempts.origin(due.headers());
+        Origin held = due.origin();
         output.forward(
                 first == null
                         ? due
                         : due.withOrigin(Origin.at(new TopicPartition(first.topic(), first.partition()), first.offset())
                                 .withRecord(due.key(), due.value())
-                                .withNumber(first.part())));
+                                .withId(held == null ? null : held.id())));
     }
 }

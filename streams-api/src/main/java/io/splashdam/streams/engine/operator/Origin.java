@@ -19,29 +19,29 @@ public final class Origin {
 
     private final @Nullable Field key;
     private final @Nullable Field value;
-    private final String number;
+    private @Nullable String id;
     private TopicPartition partition;
     private @Nullable TopicPartition read;
     private long readOffset;
     private int row = -1;
 
-    private Origin(Origin position, @Nullable Field key, @Nullable Field value, String number) {
-        this(position.partition, key, value, number);
+    private Origin(Origin position, @Nullable Field key, @Nullable Field value, @Nullable String id) {
+        this(position.partition, key, value, id);
         this.read = position.read;
         this.readOffset = position.readOffset;
         this.row = position.row;
     }
 
-    private Origin(TopicPartition partition, @Nullable Field key, @Nullable Field value, String number) {
+    private Origin(TopicPartition partition, @Nullable Field key, @Nullable Field value, @Nullable String id) {
         this.partition = partition;
         this.key = key;
         this.value = value;
-        this.number = number;
+        this.id = id;
     }
 
     /** Returns the origin of a row that an operator has held. {@code offset} may be {@link #NO_OFFSET}. */
     public static Origin at(TopicPartition partition, long offset) {
-        return new Origin(partition, null, null, "").moveTo(partition, offset < 0 ? null : partition, offset);
+        return new Origin(partition, null, null, null).moveTo(partition, offset < 0 ? null : partition, offset);
     }
 
     /** Returns the origin of a row that no input record has caused. */
@@ -104,12 +104,14 @@ public final class Origin {
         return readOffset;
     }
 
-    /**
-     * Returns the number of an intermediate record among those with this offset, or an empty string for the record
-     * itself; see {@link DerivedRecordNumbers}.
-     */
-    public String number() {
-        return number;
+    /** Returns the {@linkplain RecordIds id} of the row. Null if it has none, or no asynchronous call follows. */
+    public @Nullable String id() {
+        return id;
+    }
+
+    /** Gives the record that has just been read its id. {@code topicId} is empty if it is unknown. */
+    public void identify(String topicId, @Nullable String carried) {
+        id = carried != null || offset() == NO_OFFSET ? carried : RecordIds.of(partition, readOffset, row, topicId);
     }
 
     /** Returns true if the record is known. Operators that hold rows keep only their positions. */
@@ -127,18 +129,18 @@ public final class Origin {
         return value == null ? null : value.copyOfBytes();
     }
 
-    /** Returns the origin of the rows that are derived from an intermediate record with this number. */
-    public Origin withNumber(String derived) {
+    /** Returns the same position and record with another id. */
+    public Origin withId(@Nullable String derived) {
         return new Origin(this, key, value, derived);
     }
 
     /** Returns the same position with a record. */
     public Origin withRecord(Field readKey, Field readValue) {
-        return new Origin(this, readKey, readValue, number);
+        return new Origin(this, readKey, readValue, id);
     }
 
     /** Returns an equal origin that stays valid after the operator has returned. */
     public Origin copy() {
-        return new Origin(this, key == null ? null : key.copy(), value == null ? null : value.copy(), number);
+        return new Origin(this, key == null ? null : key.copy(), value == null ? null : value.copy(), id);
     }
 }

@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.streams.engine.metrics.OperatorMeter;
-import io.splashdam.streams.engine.time.Sequencer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,7 +23,19 @@ public final class Output {
 
     /** @param isGuarded true if the {@link #failureHandler} handles the operator's exceptions */
     private record Child(
-            String name, Operator operator, OperatorMeter meter, boolean isGuarded, Sequencer.@Nullable Gate gate) {}
+            String name,
+            Operator operator,
+            OperatorMeter meter,
+            boolean isGuarded,
+            @Nullable Edge edge) {}
+
+    /** Changes or delays the records for one child. Only topologies with asynchronous calls have such edges. */
+    @FunctionalInterface
+    public interface Edge {
+        /** Returns the row that the child receives now, or null if the edge passes it to {@link #process} later. */
+        @Nullable
+        Row pass(Row row);
+    }
 
     /** Receives the records of an output instead of its children, and passes them on with {@link #deliver}. */
     @FunctionalInterface
@@ -46,15 +57,14 @@ public final class Output {
      * Adds a child.
      *
      * @param isGuarded true if the operator runs the user's code, whose exceptions go to the failure handler
-     * @param gate lets records wait behind the asynchronous calls of other branches; null if the child has none before it
+     * @param edge null if the child receives each record at once and unchanged
      */
-    public void add(
-            String name, Operator operator, OperatorMeter meter, boolean isGuarded, Sequencer.@Nullable Gate gate) {
+    public void add(String name, Operator operator, OperatorMeter meter, boolean isGuarded, @Nullable Edge edge) {
         if (name.equals(excludedName)) {
             excludedChild = children.length;
         }
         children = Arrays.copyOf(children, children.length + 1);
-        children[children.length - 1] = new Child(name, operator, meter, isGuarded, gate);
+        children[children.length - 1] = new Child(name, operator, meter, isGuarded, edge);
     }
 
     /**
@@ -148,12 +158,15 @@ public final class Output {
     }
 
     private void deliver(Row row, Child child) {
-        if (child.gate == null || child.gate.isOpen()) {
-            process(row, child);
-        } else {
-            Row copy = row.copy();
-            child.gate.reserve().complete(() -> process(copy, child));
+        Row passed = child.edge == null ? row : child.edge.pass(row);
+        if (passed != null) {
+            process(passed, child);
         }
+    }
+
+    /** Passes a record to a child after it has waited on its {@link Edge}. */
+    public void process(Row row, String child) {
+        process(row, children[indexOf(child)]);
     }
 
     private void process(Row row, Child child) {

@@ -193,6 +193,7 @@ public final class GlobalStores implements AutoCloseable {
                     false,
                     new LocalPartitions(),
                     topic -> topic,
+                    topic -> "",
                     name -> name,
                     name -> null,
                     () -> opener.directory(id).toFile(),

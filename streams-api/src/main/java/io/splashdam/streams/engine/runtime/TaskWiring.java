@@ -43,6 +43,7 @@ final class TaskWiring {
     private final PackedOutputs outputs;
 
     private final Map<String, Integer> partitionCounts = new HashMap<>();
+    private final Map<String, String> topicIds = new HashMap<>();
     private final StoreOpener stores;
     private final RunnerMetrics metrics;
     private final Reading reading;
@@ -124,7 +125,8 @@ final class TaskWiring {
                 config.exchange().omitsValues(),
                 config.exchange() == Exchange.LOCAL ? localPartitions : null,
                 this::logTopic,
-                store -> topology.changelogTopic(config.applicationId(), store),
+ topic -> topicIds.computeIfAbsent(topic, logClient::topicId),
+ store -> topology.changelogTopic(config.applicationId(), store),
                 stores::shared,
                 () -> stores.directory(new TaskId(part.id(), partition)).toFile(),
                 nowMs,

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
@@ -74,6 +75,7 @@ public final class TaskBuilder {
     private final TaskMeter meter;
     private final OrderPlan order;
     private final CallStages stages;
+    private final CallPaths callPaths;
 
     /**
      * Holds the environment of a task.
@@ -83,6 +85,7 @@ public final class TaskBuilder {
      * @param localPartitions the in-memory partitions of the thread; null if repartition topics are topics of
      *     the log
      * @param logTopic returns the name of a topic in the log for its name in the topology
+     * @param topicId returns the id of a topic of the log, or an empty string if it is unknown
      * @param changelogTopic returns the name of a store's changelog
      * @param shared returns a global store by its name, or null if there is none
      * @param stateDir returns the directory of the task, which need not exist
@@ -100,6 +103,7 @@ public final class TaskBuilder {
             boolean omitsValues,
             @Nullable LocalPartitions localPartitions,
             UnaryOperator<String> logTopic,
+            UnaryOperator<String> topicId,
             Function<String, String> changelogTopic,
             Function<String, @Nullable SharedStore> shared,
             Supplier<File> stateDir,
@@ -135,6 +139,7 @@ public final class TaskBuilder {
         this.environment = environment;
         this.order = environment.order().plan();
         this.stages = order.stages(part.id());
+        this.callPaths = new CallPaths(topology);
     }
 
     /**
@@ -252,7 +257,24 @@ public final class TaskBuilder {
                                 operator,
                                 meter.of(topologyNode.name()),
                                 isGuarded,
-                                gate(stages.behind(parent), stages.of(topologyNode.name()))));
+                                edge(parent, topologyNode)));
+    }
+
+    private Output.@Nullable Edge edge(String parent, TopologyNode child) {
+        UnaryOperator<Row> ids = callPaths.ids(parent, child);
+        Sequencer.Gate gate = gate(stages.behind(parent), stages.of(child.name()));
+        if (gate == null) {
+            return ids == null ? null : ids::apply;
+        }
+        return in -> {
+            Row row = ids == null ? in : ids.apply(in);
+            if (gate.isOpen()) {
+                return row;
+            }
+            Row copy = row.copy();
+            gate.reserve().complete(() -> output(parent).process(copy, child.name()));
+            return null;
+        };
     }
 
     private Sequencer.@Nullable Gate gate(int from, int to) {
@@ -289,6 +311,9 @@ public final class TaskBuilder {
                 meter,
                 processors,
                 node -> gate(stages.of(source.name()), stages.of(node)));
+        if (callPaths.contains(source.name())) {
+            input.giveIds(environment.topicId().apply(topicInLog(topic)), topology.isRepartition(topic));
+        }
         Set<String> returning = order.returningTopics(part.id());
         LocalPartitions local = environment.localPartitions();
         if (local != null

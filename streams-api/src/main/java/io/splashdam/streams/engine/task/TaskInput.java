@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Punctuations;
 import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.operator.RecordIds;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.operator.TaskProgress;
@@ -82,6 +83,11 @@ public final class TaskInput {
     /** Null unless the records enter a cycle here. */
     private @Nullable Runnable finishCycle;
 
+    /** Null unless the records reach an asynchronous call. */
+    private @Nullable String topicId;
+
+    private boolean areIdsCarried;
+
     /** A processor whose stream time waits for asynchronous calls or held records. */
     record Processor(String node, EventClock clock, Sequencer.Gate gate) {}
 
@@ -114,6 +120,12 @@ public final class TaskInput {
     void enterCycle(ReturningRecords cycle, Sequencer.Gate gate) {
         Runnable deliver = cycle::deliver;
         finishCycle = () -> gate.run(deliver);
+    }
+
+    /** Gives each record an {@linkplain RecordIds id}. That of a repartitioned record comes from its writer. */
+    void giveIds(String ofTopic, boolean isRepartition) {
+        topicId = ofTopic;
+        areIdsCarried = isRepartition;
     }
 
     /** Returns the largest timestamp of the records so far, or {@link TaskProgress#NONE}. */
@@ -154,6 +166,10 @@ public final class TaskInput {
                 batch.timestampMs(index),
                 PositionHeader.remove(batch.headers(index)),
                 origin.moveTo(partition, read, readOffset));
+        if (topicId != null) {
+            origin.identify(topicId, areIdsCarried ? RecordIds.find(raw.headers()) : null);
+            raw.setHeaders(RecordIds.without(raw.headers()));
+        }
         Row row;
         try {
             row = isEager ? prepareMeasured() : prepare();

@@ -13,6 +13,7 @@ import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncCall;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
@@ -95,7 +96,7 @@ class AsyncTopologyTest {
                     .containsExactly("a!", "b!", "c!", "d!", "e!");
         }
         assertThat(calls.stream().map(AsyncCall::id))
-                .containsExactly("in-0-0", "in-0-0-1", "in-0-0-2", "in-0-1", "in-0-1-1");
+                .containsExactly("in-0-0", "in-0-0-1.1", "in-0-0-1.2", "in-0-1", "in-0-1-1.1");
     }
 
     @Test
@@ -117,25 +118,49 @@ class AsyncTopologyTest {
 
             assertThat(driver.createOutputTopic("out", STRING, STRING).readValuesToList())
                     .containsExactly(
-                            "b1=in-0-0-1!",
-                            "b2=in-0-0-1-1!",
-                            "a1=in-0-0!",
-                            "a2=in-0-0-0-1!",
-                            "c1=in-0-0-2!",
-                            "c2=in-0-0-2-1!");
+                            "b1=in-0-0-1.1-2.0!",
+                            "b2=in-0-0-1.1-2.0-3.1!",
+                            "a1=in-0-0-2.0!",
+                            "a2=in-0-0-2.0-3.1!",
+                            "c1=in-0-0-1.2-2.0!",
+                            "c2=in-0-0-1.2-2.0-3.1!");
         }
     }
 
     @Test
-    void recordWithoutAnOffsetHasNoId() {
-        KStream<String, String> result = in.selectKey((key, value) -> value)
-                .repartition(Repartitioned.with(STRING, STRING))
+    void branchesAndResultsOfCallsHaveIdsOfTheirOwn() {
+        KStream<String, String> result = in.merge(in.mapValues(value -> value + "2"))
+                .merge(in.mapAsync((key, value, call) -> answer(value, call)))
                 .mapAsync((key, value, call) -> answer(value, call));
         try (TopologyTestDriver driver = driver(result)) {
             driver.createInputTopic("in", STRING, STRING).pipeInput("k", "v");
         }
+        assertThat(calls.stream().map(AsyncCall::id)).hasSize(4).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void idPassesDelaysAndRepartitioningsWithoutAVisibleHeader() {
+        KStream<String, String> result = in.delay(Duration.ofSeconds(1), Held.with(STRING, STRING))
+                .selectKey((key, value) -> value)
+                .repartition(Repartitioned.with(STRING, STRING))
+                .mapAsync((key, value, call) -> answer(value, call));
+        try (TopologyTestDriver driver = driver(result)) {
+            driver.createInputTopic("in", STRING, STRING).pipeInput("k", "v");
+            driver.advanceWallClockTime(Duration.ofSeconds(2));
+        }
+        assertThat(calls.get(0).id()).isEqualTo("in-0-0");
+        assertThat(calls.get(0).headers()).isEmpty();
+    }
+
+    @Test
+    void aggregateHasNoId() {
+        KStream<String, String> result =
+                in.groupByKey().reduce(String::concat).toStream().mapAsync((key, value, call) -> answer(value, call));
+        try (TopologyTestDriver driver = driver(result)) {
+            driver.createInputTopic("in", STRING, STRING).pipeInput("k", "v");
+        }
         assertThat(calls.get(0).hasId()).isFalse();
-        assertThatThrownBy(() -> calls.get(0).id()).hasMessageContaining("exchange=packed");
+        assertThatThrownBy(() -> calls.get(0).id()).hasMessageContaining("from its content");
     }
 
     @Test

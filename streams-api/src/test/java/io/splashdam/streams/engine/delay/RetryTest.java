@@ -183,7 +183,7 @@ class RetryTest {
             assertThat(driver.createOutputTopic("out", STRING, STRING).readValuesToList())
                     .containsExactly("v1!", "v2!");
         }
-        assertThat(ids).containsExactly("v1 in-0-0", "v2 in-0-0-1", "v1 in-0-0", "v2 in-0-0-1");
+        assertThat(ids).containsExactly("v1 in-0-0", "v2 in-0-0-1.1", "v1 in-0-0", "v2 in-0-0-1.1");
     }
 
     @Test
@@ -197,7 +197,7 @@ class RetryTest {
             driver.advanceWallClockTime(Duration.ofSeconds(1));
             assertThat(driver.createOutputTopic("out", STRING, STRING).readValuesToList())
                     .containsExactly(
-                            "charged at 1 as in-0-0", "charged at 2 more as in-0-0-2", "charged at 2 as in-0-0-1");
+                            "charged at 1 as in-0-0", "charged at 2 more as in-0-0-1.2", "charged at 2 as in-0-0-1.1");
         }
     }
 

@@ -215,6 +215,7 @@ public final class SimulatedThread {
                 false,
                 null,
                 topic -> Exchange.TOPIC.topic(topology, id, topic),
+ topic -> "",
                 store -> topology.changelogTopic(id, store),
                 opener::shared,
                 () -> null,
