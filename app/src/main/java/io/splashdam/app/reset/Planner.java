@@ -3,6 +3,7 @@ package io.splashdam.app.reset;
 import io.splashdam.connect.pipeline.TopicDefinition;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.shell.CommandFailure;
+import io.splashdam.streams.engine.topology.CallStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -132,6 +133,7 @@ final class Planner {
         return claims.computeIfAbsent(id, unused -> {
             Set<String> own = new HashSet<>(interrupted.deleted().getOrDefault(id, Set.of()));
             namesOfTopology(id).ifPresent(own::addAll);
+            topics.stream().filter(topic -> CallStore.isChangelog(id, topic)).forEach(own::add);
             if (topics.contains(id + InternalTopics.DEFINITIONS)) {
                 own.add(id + InternalTopics.DEFINITIONS);
                 // The keys are stores, and repartition topics that were given up.

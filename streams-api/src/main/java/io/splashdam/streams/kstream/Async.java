@@ -9,7 +9,7 @@ import java.util.function.Predicate;
  * {@code Async.perKey().withMaxInFlight(200).withTimeout(Duration.ofSeconds(2)).withRetries(3)}.
  *
  * @param maxInFlight the maximum number of calls per task that have started and whose results have not been forwarded.
- *     The task stops reading when the same number of further calls wait to start.
+ *     The task stops reading when the same number of further calls could start.
  * @param timeoutMs the timeout of each attempt
  * @param retries the number of attempts after the first one
  * @param firstBackoffMs the backoff before the first retry; it doubles with each further retry

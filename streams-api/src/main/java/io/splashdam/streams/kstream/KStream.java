@@ -129,7 +129,7 @@ public interface KStream<K, V> {
 
     /**
      * Replaces each value by the result of an asynchronous call. By default the order of each key is kept, a task has
-     * at most 100 calls in flight, and a call times out after 5 seconds. A commit waits for the calls in flight.
+     * at most 100 calls in flight, and a call times out after 5 seconds. Calls that are open at a commit are stored with it.
      * Failures go to the processing exception handler. Kafka Streams does not have this method.
      *
      * <pre>{@code
@@ -156,6 +156,18 @@ public interface KStream<K, V> {
      * @param named the name of the operator
      */
     default <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how, Named named) {
+        throw AdditionalOperators.notImplemented(this, "mapAsync");
+    }
+
+    /**
+     * Replaces each value by the result of an asynchronous call. Kafka Streams does not have this method.
+     *
+     * @param how the order, the limits and the retries of the calls
+     * @param held the name of the operator, and the serdes with which a commit stores the records of open calls. If no
+     *     serde is known for a record, commits wait for its call
+     */
+    default <R> KStream<K, R> mapAsync(
+            AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how, Held<K, V> held) {
         throw AdditionalOperators.notImplemented(this, "mapAsync");
     }
 

@@ -4,6 +4,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.runtime.EndOffsetCheck;
 import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.OpenCallsCheck;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -45,7 +46,7 @@ public record CatchUp(Lifecycle app) {
                 break;
             }
             if (!awaitCommitted(next, deadlineNs)
-                    || (hasWatermarks && !awaitTime(deadlineNs))
+                    || (hasWatermarks && !(awaitTime(deadlineNs) && awaitCommitted(next, deadlineNs)))
                     || (round >= between.size() && System.nanoTime() - deadlineNs > 0)) {
                 return false;
             }
@@ -135,8 +136,13 @@ public record CatchUp(Lifecycle app) {
     }
 
     private boolean awaitCommitted(EndOffsetCheck check, long deadlineNs) throws InterruptedException {
+        OpenCallsCheck calls = new OpenCallsCheck(
+                app.context().applicationId(),
+                check.partitions(),
+                app.started().topology(),
+                app.context().logClient());
         // The stores can be queried only when they have been restored.
-        while (app.state() != State.RUNNING || !check.isCommitted()) {
+        while (app.state() != State.RUNNING || !check.isCommitted() || !calls.areFinished()) {
             if (app.state().hasCompletedShutdown() || System.nanoTime() - deadlineNs > 0) {
                 return false;
             }

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.async;
 
+import io.splashdam.streams.engine.operator.WaitingFormat;
+import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.operator.DeferringOperator;
@@ -44,9 +46,12 @@ public final class AsyncOperator implements DeferringOperator {
     private final CompletionQueue completions;
     private final boolean isBlocking;
 
-    /** Null if no later operator needs the results in the order of their records. */
-    private final Sequencer.@Nullable Gate gate;
-    // Insertion order is also deadline order, because all attempts have the same timeout.
+    private final WaitingRecords.Place place;
+
+/** The number of calls that a commit has to wait for. */
+private int unstorable;
+
+// Insertion order is also deadline order, because all attempts have the same timeout.
     private final Set<Attempt> inFlight = new LinkedHashSet<>();
     private final Queue<Call> pausing = new PriorityQueue<>(Comparator.comparingLong(call -> call.retryMs));
     private final ByteSink sink = new ByteSink(64);
@@ -56,8 +61,8 @@ public final class AsyncOperator implements DeferringOperator {
             OperatorContext context,
             AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper,
             Async config,
-            @Nullable Serde<?> keySerde) {
-        this.name = context.name();
+            @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
+this.name = context.name();
         this.output = context.output();
 
         this.operatorFailureHandler = context.failureHandler();
@@ -67,7 +72,7 @@ public final class AsyncOperator implements DeferringOperator {
         this.keySerde = keySerde == null ? null : context.keyCodec(context.name(), keySerde);
         this.order = new CallOrder<>(config.order(), config.maxInFlight());
         this.completions = new CompletionQueue(thread);
-        this.gate = context.gateBehind();
+        this.place = context.callPlace(keySerde, valueSerde, this::process);
         this.isBlocking = context.areCallsBlocking();
     }
 
@@ -75,13 +80,14 @@ public final class AsyncOperator implements DeferringOperator {
      * Returns a factory for the operator.
      *
      * @param keySerde serializes keys for comparison; if null, keys are compared with {@code equals}
+     * @param valueSerde null if it is unknown; see {@link WaitingFormat}
      */
     public static OperatorFactory of(
-            AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper, Async config, @Nullable Serde<?> keySerde) {
-        return new OperatorFactory() {
+            AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper, Async config, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
+return new OperatorFactory() {
             @Override
             public Operator create(OperatorContext context) {
-                return new AsyncOperator(context, mapper, config, keySerde);
+                return new AsyncOperator(context, mapper, config, keySerde, valueSerde);
             }
 
             @Override
@@ -93,8 +99,9 @@ public final class AsyncOperator implements DeferringOperator {
 
     @Override
     public void process(Row in) {
-        Call call = new Call(in);
-        call.ticket = gate == null ? null : gate.reserve();
+        // The function may change the value on any thread, so the row is serialized first.
+        Call call = new Call(in, place);
+        unstorable += call.entry.serialize() ? 0 : 1;
         call.at(order.add(call, identity(in, call)));
         begin();
         if (isBlocking) {
@@ -117,9 +124,18 @@ public final class AsyncOperator implements DeferringOperator {
     }
 
     private void begin() {
+        // A commit that waits for other calls must not get more and more of their input.
+        if (place.isDraining() && isIndependent()) {
+            return;
+        }
         for (QueuedCall<Call> next = order.begin(); next != null; next = order.begin()) {
             attempt(next.call());
         }
+    }
+
+    /** Returns true if no commit and no other record waits for these calls. */
+    private boolean isIndependent() {
+        return unstorable == 0 && !place.isOrdered() && !isBlocking;
     }
 
     // Keys and values can be null in the user's topic.
@@ -142,6 +158,9 @@ public final class AsyncOperator implements DeferringOperator {
 
     @Override
     public boolean forwardReady() {
+if (isFrozen()) {
+return false;
+}
         completions.open();
         for (Attempt completed = completions.poll(); completed != null; completed = completions.poll()) {
             onCompleted(completed);
@@ -159,6 +178,10 @@ public final class AsyncOperator implements DeferringOperator {
         }
         begin();
         return hasForwarded;
+    }
+
+    private boolean isFrozen() {
+        return place.isFlushing() && unstorable == 0 && !isBlocking;
     }
 
     private void timeOut(long nowMs) {
@@ -210,12 +233,9 @@ public final class AsyncOperator implements DeferringOperator {
     }
 
     private void finish(Call call) {
-        if (call.ticket == null) {
-            forward(call);
-        } else {
-            call.ticket.complete(() -> forward(call));
-        }
-    }
+        unstorable -= call.entry.serialize() ? 0 : 1;
+call.entry.complete(() -> forward(call));
+}
 
     private void forward(Call call) {
         if (call.failure == null) {
@@ -232,11 +252,16 @@ public final class AsyncOperator implements DeferringOperator {
 
     @Override
     public boolean isFull() {
-        return order.waiting() >= config.maxInFlight();
+        // The records behind a slow call for their key do not stop the other keys.
+        return (isIndependent() ? order.ready() : order.waiting()) >= config.maxInFlight()
+                || order.waiting() >= Math.max(config.maxInFlight(), Sequencer.MAX_WAITING_RECORDS);
     }
 
     @Override
     public long nextDueMs() {
+if (isFrozen()) {
+return Long.MAX_VALUE;
+}
         Iterator<Attempt> oldest = inFlight.iterator();
         long timeoutMs = oldest.hasNext() ? oldest.next().deadlineMs : Long.MAX_VALUE;
         Call pause = pausing.peek();

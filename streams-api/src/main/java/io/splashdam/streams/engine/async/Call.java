@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.async;
 
+import io.splashdam.streams.engine.operator.WaitingRecords;
 import java.util.Objects;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.operator.Field;
@@ -22,7 +23,7 @@ final class Call {
     private final Row row;
 
     private @Nullable QueuedCall<Call> place;
-    Sequencer.@Nullable Ticket ticket;
+    final WaitingRecords.Entry entry;
 
     // The running attempt, or the last one.
     @Nullable
@@ -37,8 +38,8 @@ final class Call {
     @Nullable
     RuntimeException failure;
 
-    /** Copies a row. */
-    Call(Row in) {
+    /** Copies a row, and adds it to the waiting records. */
+Call(Row in, WaitingRecords.Place among) {
 Origin origin = in.origin();
         this.key = in.key().get();
         this.value = in.value().get();
@@ -49,6 +50,7 @@ Origin origin = in.origin();
                 in.timestampMs(),
                 in.headers(),
                 origin == null ? null : origin.copy());
+this.entry = among.add(row);
     }
 
     void at(QueuedCall<Call> in) {

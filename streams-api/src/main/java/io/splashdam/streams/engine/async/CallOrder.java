@@ -120,6 +120,11 @@ final class CallOrder<C> {
         return waiting;
     }
 
+    /** Returns the number of calls that wait only for the limit, and not for their key. */
+    int ready() {
+        return ready.size();
+    }
+
     /** Returns the number of started calls whose results have not been forwarded. */
     int inFlight() {
         return inFlight;

@@ -5,10 +5,12 @@ import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.MovedTimes;
+import io.splashdam.streams.engine.runtime.OpenCallsCheck;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +42,7 @@ public final class ChangeCheck {
     private StoredState stored;
     private StatePlan plan;
     private StoreDefinition outline;
+    private boolean losesCalls;
 
     /**
      * Compares a topology with the log, and changes nothing.
@@ -78,6 +81,7 @@ public final class ChangeCheck {
         exchange = new ExchangeCheck(topology, settings, logClient, topics, recorded, orderWith);
         expectOrder(settings, orderWith.apply(exchange.exchange()));
         declared = DeclaredState.of(topology, settings, exchange.exchange(), this::taskCount);
+        losesCalls = hasCallsOfAnother(topology, topics);
         stored = topics.isEmpty()
                 ? new StoredState(
                         definitions,
@@ -123,6 +127,17 @@ public final class ChangeCheck {
         }
     }
 
+    /** Returns true if records wait for asynchronous calls at a place that the topology may not have. */
+    private boolean hasCallsOfAnother(ProcessorTopology topology, Set<String> topics) {
+        if (topics.stream().noneMatch(topic -> CallStore.isChangelog(applicationId, topic))) {
+            return false;
+        }
+        boolean isLocal = exchange.exchange() == Exchange.LOCAL;
+        return OpenCallsCheck.stored(applicationId, logClient).values().stream()
+                .anyMatch(calls -> calls.layout() != CallStore.layoutOfCalls(topology, isLocal)
+                        && calls.layout() != CallStore.layoutOfEdges(topology, isLocal));
+    }
+
     /** An application that would use another exchange may go on without them: it never reads a block as a record. */
     private Map<String, StoreDefinition> readDefinitions() {
         try {
@@ -161,6 +176,14 @@ public final class ChangeCheck {
      * @throws ConfigException if {@code state.changes.accept} has an unknown name
      */
     public void verify() {
+        if (losesCalls) {
+            throw new StartFailure(
+                    StartFailure.Kind.CHANGED_STATE,
+                    "Application " + applicationId
+                            + " has stored records that wait for mapAsync, and its topology or exchange has"
+                            + " changed. Run the previous version until these calls have ended, and close it. To process the input"
+                            + " again with empty state, use splashdam reset");
+        }
         if (exchange.isRefused()
                 || (!plan.conflicts().isEmpty()
                         && settings.text("state.changes").equals("fail"))) {

@@ -153,9 +153,21 @@ public final class DslStream<K, V> implements KStream<K, V> {
 
     @Override
     public <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how, Named named) {
+        return mapAsync(mapper, how, named, Held.with(keySerde, valueSerde));
+    }
+
+    @Override
+    public <R> KStream<K, R> mapAsync(
+            AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how, Held<K, V> held) {
+        return mapAsync(
+                mapper, how, Objects.requireNonNullElse(held.named(), UNNAMED), held.orElse(keySerde, valueSerde));
+    }
+
+    private <R> KStream<K, R> mapAsync(
+            AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how, Named named, Held<K, V> held) {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var ask = (AsyncMapper<@Nullable Object, @Nullable Object, Object>) (AsyncMapper<?, ?, ?>) mapper;
-        return changeValues(named, "KSTREAM-MAPASYNC-", AsyncOperator.of(ask, how, keySerde));
+        return changeValues(named, "KSTREAM-MAPASYNC-", AsyncOperator.of(ask, how, held.keySerde(), held.valueSerde()));
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.operator;
 
 /**
  * Represents an operator that may hold records back and forward them later, for example because an asynchronous call
- * has not completed. A commit waits until the operator holds no records.
+ * has not completed. It adds these records to the {@link WaitingRecords}.
  *
  * <p>Owned by the task's thread.
  */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import java.util.function.Consumer;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.serde.Codec;
@@ -84,8 +85,12 @@ public interface OperatorContext {
     /** Returns the thread that runs the task. */
     TaskThread thread();
 
-    /** Returns the gate at which the results of the node's asynchronous calls wait for their turn, or null if they need not. */
-    Sequencer.@Nullable Gate gateBehind();
+    /**
+     * Creates the place at which the records of the node wait for their asynchronous calls. A serde is null if it is unknown.
+     *
+     * @param receiver gets the records whose calls were open at the last commit of an earlier run
+     */
+    WaitingRecords.Place callPlace(@Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde, Consumer<Row> receiver);
 
     /** Returns true if each asynchronous call of the node has to complete before the task continues. */
     boolean areCallsBlocking();

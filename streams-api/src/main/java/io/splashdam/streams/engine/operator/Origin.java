@@ -2,6 +2,10 @@ package io.splashdam.streams.engine.operator;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.RowBlock;
+import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.serde.StandardCodecs;
+import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,6 +141,28 @@ public final class Origin {
     /** Returns the same position with a record. */
     public Origin withRecord(Field readKey, Field readValue) {
         return new Origin(this, readKey, readValue, id);
+    }
+
+    /** Writes what ids, messages and dead letters need of this origin. */
+    void write(ByteSink into) {
+        StoredRow.writeText(topic(), into);
+        into.writeInt(partition.partition());
+        into.writeLong(offset());
+        StoredRow.writeText(id, into);
+        into.writeByte(hasRecord() ? 1 : 0);
+        StoredRow.writeSized(rawKey(), into);
+        StoredRow.writeSized(rawValue(), into);
+    }
+
+    /** Reads what {@link #write} has written. */
+    static Origin read(ByteBuffer from) {
+        String topic = Objects.requireNonNull(StoredRow.readText(from));
+        Origin origin =
+                at(new TopicPartition(topic, from.getInt()), from.getLong()).withId(StoredRow.readText(from));
+        boolean hasRecord = from.get() != 0;
+        Field rawKey = Field.of(StoredRow.readSized(from), StandardCodecs.BYTE_ARRAY);
+        Field rawValue = Field.of(StoredRow.readSized(from), StandardCodecs.BYTE_ARRAY);
+        return hasRecord ? origin.withRecord(rawKey, rawValue) : origin;
     }
 
     /** Returns an equal origin that stays valid after the operator has returned. */

@@ -50,6 +50,15 @@ public final class StoredRow {
         }
     }
 
+    static void writeText(@Nullable String text, ByteSink into) {
+        writeSized(text == null ? null : text.getBytes(StandardCharsets.UTF_8), into);
+    }
+
+    static @Nullable String readText(ByteBuffer from) {
+        byte[] bytes = readSized(from);
+        return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+    }
+
     /** Reads bytes that {@link #writeSized} has written. Returns null if they were null. */
     public static byte @Nullable [] readSized(ByteBuffer from) {
         int length = from.getInt();

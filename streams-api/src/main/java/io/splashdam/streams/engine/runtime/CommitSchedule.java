@@ -28,8 +28,6 @@ final class CommitSchedule {
     enum Step {
         /** Continues to process records. */
         CONTINUE,
-        /** Processes no more records, so that a commit can begin when the asynchronous calls have completed. */
-        AWAIT_CALLS,
         /** Begins a commit, and continues while it is pending. */
         BEGIN_COMMIT,
         /** Commits, and waits for the result. */
@@ -65,9 +63,7 @@ final class CommitSchedule {
         if (work.pressure == Pressure.NONE && !(work.hasUncommitted && dueInMs(nowMs, hasRead || work.isBusy()) == 0)) {
             return Step.CONTINUE;
         }
-        if (work.hasPendingCalls) {
-            return Step.AWAIT_CALLS;
-        }
+
         return work.pressure == Pressure.COMMIT ? Step.COMMIT : Step.BEGIN_COMMIT;
     }
 

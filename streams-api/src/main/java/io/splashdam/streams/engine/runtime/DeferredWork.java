@@ -1,18 +1,23 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.task.Task;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
- * Tracks the records that the tasks of an engine hold while asynchronous calls are pending. A commit waits for these
- * records.
+ * Tracks the records that the tasks of an engine hold while asynchronous calls are pending. A commit stores these
+ * records, and waits for those that it cannot store.
  *
  * <p>Owned by the engine's thread.
  */
 final class DeferredWork {
     private final Turn turn;
     private List<Task> tasks = List.of();
+    private List<WaitingRecords> waiting = List.of();
 
     DeferredWork(Turn turn) {
         this.turn = turn;
@@ -21,6 +26,20 @@ final class DeferredWork {
 
     void tasks(Collection<Task> all) {
         tasks = all.stream().filter(Task::hasDeferringOperators).toList();
+        waiting = all.stream()
+                .map(Task::waiting)
+                .filter(WaitingRecords::hasPlaces)
+                .distinct()
+                .toList();
+    }
+
+    /** Lets the records that an earlier run has stored enter their calls again. Returns true if that needs a commit. */
+    boolean restore() {
+        boolean hasChanged = false;
+        for (WaitingRecords each : waiting) {
+            hasChanged |= each.restore();
+        }
+        return hasChanged;
     }
 
     boolean isEmpty() {
@@ -32,8 +51,28 @@ final class DeferredWork {
         return true;
     }
 
-    /** Forwards the records whose calls have completed. */
-    void forwardReady(Runnable drainLocalPartitions) {
+    /** Returns true if a record waits that a commit cannot store. */
+    boolean blocksCommit() {
+        for (WaitingRecords each : waiting) {
+            if (each.blocksCommit()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Says why a commit has to wait. */
+    String obstacle() {
+        return waiting.stream()
+                .filter(WaitingRecords::blocksCommit)
+                .map(WaitingRecords::obstacle)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Forwards the records whose calls have completed. Returns true if there were any. */
+    boolean forwardReady(Runnable drainLocalPartitions) {
+        boolean hasAny = false;
         boolean hasForwarded = !tasks.isEmpty();
         while (hasForwarded) {
             hasForwarded = false;
@@ -41,18 +80,46 @@ final class DeferredWork {
                 if (task.forwardDeferred()) {
                     drainLocalPartitions.run();
                     hasForwarded = true;
+                    hasAny = true;
                 }
             }
         }
+        return hasAny;
     }
 
-    /** Waits until no record is held. The wait is limited by the timeouts of the asynchronous calls. */
-    void awaitAll(Runnable drainLocalPartitions) {
-        forwardReady(drainLocalPartitions);
-        while (!isEmpty()) {
-            turn.await(nextDueMs());
-            forwardReady(drainLocalPartitions);
+    /** Waits until all records that are left can be stored. The wait is limited by the timeouts of the calls. */
+    void awaitStorable(Runnable drainLocalPartitions) {
+        await(this::blocksCommit, Long.MAX_VALUE, drainLocalPartitions);
+    }
+
+    /** Waits until no record is held, or the thread's clock has reached a time. Returns true if records were forwarded. */
+    boolean awaitAll(long untilMs, Runnable drainLocalPartitions) {
+        return await(() -> !isEmpty(), untilMs, drainLocalPartitions);
+    }
+
+    private boolean await(BooleanSupplier isWaiting, long untilMs, Runnable drainLocalPartitions) {
+        boolean hasForwarded = isWaiting.getAsBoolean() && forwardReady(drainLocalPartitions);
+        while (isWaiting.getAsBoolean() && turn.nowMs() < untilMs) {
+            turn.await(Math.min(untilMs, nextDueMs()));
+            hasForwarded |= forwardReady(drainLocalPartitions);
         }
+        return hasForwarded;
+    }
+
+    /** See {@link WaitingRecords#beginFlush}. */
+    void beginFlush() {
+        waiting.forEach(WaitingRecords::beginFlush);
+    }
+
+    /** Stores the waiting records for a commit. Returns those whose tasks have to commit all their offsets. */
+    Set<WaitingRecords> store() {
+        Set<WaitingRecords> marked = new HashSet<>();
+        for (WaitingRecords each : waiting) {
+            if (each.store()) {
+                marked.add(each);
+            }
+        }
+        return marked;
     }
 
     /**

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * is not affected.
  */
 public final class Engine implements AutoCloseable {
-    /** How long the results of workers are processed before the engine closes. They are limited to a fraction of it. */
+    /** How long the results of workers and calls are processed before the engine closes. */
     private static final long MAX_FINISH_MS = 5_000;
 
     private final EngineConfig config;
@@ -131,6 +131,7 @@ public final class Engine implements AutoCloseable {
         commitOffsets.onStarted(start, committed, isReset ? start : startOffsets.chosenByTime(start, committed));
         wiring.downstreamTimes().start(start);
         wiring.onReading(start, committed);
+        taskRunner.restoreCalls();
         return start;
     }
 
@@ -148,7 +149,7 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Stops the workers, and processes what they have computed, so that no function is called again for these records.
+     * Stops the workers, and processes what they have computed, and waits for open calls, so that no function is called again for these records.
      * If the downstream functions have become too slow for that, the rest is left to the next run, as after a crash.
      *
      * @throws ProcessingFailure if the user's code throws an exception
@@ -158,10 +159,25 @@ public final class Engine implements AutoCloseable {
         long endMs = wiring.turn().nowMs() + MAX_FINISH_MS;
         while (hasNext() && wiring.turn().nowMs() < endMs) {
             processTurn();
-            if (pressure() != CommitSchedule.Pressure.NONE || hasPendingAsyncCalls()) {
+            finishCalls(endMs);
+            if (pressure() != CommitSchedule.Pressure.NONE) {
                 commit();
             }
         }
+        finishCalls(endMs);
+    }
+
+    /** Waits until no call is open, or the thread's clock has reached a time. Commits meanwhile, so that no transaction times out. */
+    private void finishCalls(long endMs) {
+        while (hasPendingAsyncCalls() && wiring.turn().nowMs() < endMs) {
+            taskRunner.awaitCalls(Math.min(endMs, wiring.turn().nowMs() + WorkCycle.MAX_WAIT_MS));
+            commitIfNeeded();
+        }
+    }
+
+    private void commitAndFinishCalls() {
+        commitIfNeeded();
+        finishCalls(Long.MAX_VALUE);
     }
 
     /** Starts without tasks. Tasks are later {@linkplain #add added} and {@linkplain #remove removed}. */
@@ -190,6 +206,7 @@ public final class Engine implements AutoCloseable {
         wiring.onReading(restored.offsets(), restored.committed());
         storeFlush.onChanged(restored.replayed());
         runByIds();
+        taskRunner.restoreCalls();
     }
 
     /** Closes and removes a task. It must not have uncommitted work. */
@@ -302,9 +319,9 @@ public final class Engine implements AutoCloseable {
      * @throws ProcessingFailure if the user's code throws an exception
      */
     public boolean endInput(Predicate<TaskId> isEnding, String node) {
-        commitIfNeeded();
+        commitAndFinishCalls();
         boolean hasChanged = taskRunner.endInput(isEnding, node);
-        commitIfNeeded();
+        commitAndFinishCalls();
         return hasChanged;
     }
 
@@ -314,8 +331,8 @@ public final class Engine implements AutoCloseable {
      * @return true if this engine runs any of them
      */
     public boolean endInput(Set<TaskId> tasks, String node, int number) {
-        commitIfNeeded();
-        taskRunner.endInput(tasks, node, number);
+        commitAndFinishCalls();
+        taskRunner.endInput(tasks, node, number, () -> finishCalls(Long.MAX_VALUE));
         commitIfNeeded();
         return tasks.stream().anyMatch(wiring::has);
     }
@@ -327,7 +344,7 @@ public final class Engine implements AutoCloseable {
 
     /** Commits, and returns true if a node still holds records in any task. */
     public boolean holdsRecords(String node) {
-        commitIfNeeded();
+        commitAndFinishCalls();
         return wiring.tasks().stream().anyMatch(task -> task.holdsRecords(node));
     }
 
@@ -397,7 +414,17 @@ public final class Engine implements AutoCloseable {
         taskRunner.forwardAsyncResults();
     }
 
-    /** Returns true while asynchronous calls are pending. A commit waits for them. */
+    /** Returns true if a commit would have to wait for asynchronous calls, because it cannot store all waiting records. */
+    boolean hasBlockingCalls() {
+        return taskRunner.deferred().blocksCommit();
+    }
+
+    /** Says why {@link #hasBlockingCalls} is true. */
+    String commitObstacle() {
+        return taskRunner.deferred().obstacle();
+    }
+
+    /** Returns true while asynchronous calls are pending. */
     public boolean hasPendingAsyncCalls() {
         return !taskRunner.deferred().isEmpty();
     }
@@ -473,8 +500,7 @@ public final class Engine implements AutoCloseable {
         finishCommit();
         Map<TopicPartition, Long> nextOffsets = wiring.flow().nextOffsets();
         try {
-            taskRunner.drainWithClocks();
-            wiring.turn().flush(commitCycle::flush);
+            taskRunner.prepareCommit(() -> wiring.turn().flush(commitCycle::flush));
             taskRunner.sendBlocks();
             wiring.flow().commitTimes();
             commitOffsets.addTo(nextOffsets);

@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.WaitingRecords;
+import io.splashdam.streams.engine.task.CallMarks;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.Frontier;
 import io.splashdam.streams.engine.time.MergeState;
@@ -155,12 +157,14 @@ final class Rounds {
         topics.forEach((id, ofApplication) -> logClient.latestCommits(id).forEach((partition, commit) -> {
             if (ofApplication.contains(partition.topic())) {
                 CommitMetadata metadata = CommitMetadata.decode(commit.metadata());
+                WaitingRecords.Summary calls = CallMarks.of(metadata);
                 commits.put(
                         new Input(id, partition),
                         new Committed(
                                 commit.offset(),
                                 metadata.partitionTimeMs(),
-                                MergeState.decodeOfTask(metadata.order())));
+                                MergeState.decodeOfTask(metadata.order()),
+                                calls != null && calls.isOrdered()));
             }
         }));
         if (Math.abs(nowMs - countedAtMs) > PARTITION_COUNTS_AGE_MS) {
@@ -213,6 +217,7 @@ final class Rounds {
         return new Committed(
                 beginningOffsets.computeIfAbsent(partition, logClient::beginningOffset),
                 WatermarkInput.NONE,
-                MergeState.NONE);
+                MergeState.NONE,
+                false);
     }
 }

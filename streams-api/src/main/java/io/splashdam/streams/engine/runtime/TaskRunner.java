@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.CommitMetadata;
@@ -223,13 +224,15 @@ final class TaskRunner {
     }
 
     /** Notifies an operator in those of the tasks that have not done so, and sets their {@link EndMarks}. */
-    void endInput(Set<TaskId> tasks, String node, int number) {
+    void endInput(Set<TaskId> tasks, String node, int number, Runnable finishCalls) {
         Set<TaskId> ending = wiring.queues().values().stream()
                 .filter(queue -> queue.endMark() < number)
                 .map(queue -> queue.task().id())
                 .filter(tasks::contains)
                 .collect(Collectors.toSet());
-        hasUncommitted |= endInput(ending::contains, node) || !ending.isEmpty();
+        endInput(ending::contains, node);
+        finishCalls.run();
+        hasUncommitted |= !ending.isEmpty();
         for (InputQueue queue : wiring.queues().values()) {
             if (!isEndUnfinished && ending.contains(queue.task().id())) {
                 queue.setEndMark(number);
@@ -250,23 +253,54 @@ final class TaskRunner {
     /** See {@link Engine#forwardAsyncResults}. */
     void forwardAsyncResults() {
         try {
-            deferred.forwardReady(localPartitions::drain);
+            hasUncommitted |= deferred.forwardReady(localPartitions::drain);
         } catch (OperatorFailure e) {
             throw ProcessingFailure.of(e, topology, ProcessingFailure.OF_RECORD);
         }
     }
 
-    /** Like {@link #drain}, but also advances the time that asynchronous calls have held back. */
-    void drainWithClocks() {
-        do {
-            drain();
-        } while (flow.advanceClocks() || !deferred.isEmpty());
+    /** See {@link DeferredWork#restore}. */
+    void restoreCalls() {
+        try {
+            hasUncommitted |= deferred.restore();
+            localPartitions.drain();
+        } catch (OperatorFailure e) {
+            throw ProcessingFailure.of(e, topology, ProcessingFailure.OF_RECORD);
+        }
     }
 
-    /** Processes all records in in-memory partitions and waits for all pending asynchronous calls. */
+    /** See {@link DeferredWork#awaitAll}. */
+    void awaitCalls(long untilMs) {
+        try {
+            hasUncommitted |= deferred.awaitAll(untilMs, localPartitions::drain);
+        } catch (OperatorFailure e) {
+            throw ProcessingFailure.of(e, topology, ProcessingFailure.OF_RECORD);
+        }
+    }
+
+    /**
+     * Completes the work for a commit, and stores the records that still wait for calls.
+     *
+     * @param flush forwards the changes in caches
+     */
+    void prepareCommit(Runnable flush) {
+        do {
+            drain();
+        } while (flow.advanceClocks() || deferred.blocksCommit());
+        deferred.beginFlush();
+        flush.run();
+        Set<WaitingRecords> marked = deferred.store();
+        if (!marked.isEmpty()) {
+            wiring.queues().values().stream()
+                    .filter(queue -> marked.contains(queue.task().waiting()))
+                    .forEach(queue -> flow.nextOffsets().put(queue.partition(), queue.position()));
+        }
+    }
+
+    /** Processes all records in in-memory partitions, and waits for the calls that a commit cannot store. */
     void drain() {
         localPartitions.drain();
-        deferred.awaitAll(localPartitions::drain);
+        deferred.awaitStorable(localPartitions::drain);
     }
 
     /** Returns true if something has been processed since the last commit began. */

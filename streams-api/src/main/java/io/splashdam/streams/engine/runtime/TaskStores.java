@@ -11,6 +11,7 @@ import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.stores.own.StoreEnvironment;
 import io.splashdam.streams.engine.stores.own.TaskBackends;
 import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.util.List;
@@ -64,9 +65,11 @@ final class TaskStores {
             topicConfig.putIfAbsent("delete.retention.ms", Long.toString(DELETE_RETENTION_MS));
             logClient.createTopicIfAbsent(topic, tasks, topicConfig);
             int present = logClient.partitionCount(topic);
-            if (present != tasks && mayGrow(part, tasks, present)) {
+            // The store of calls has no keys, and another sub-topology may have had its name.
+            boolean isOfCalls = CallStore.hasName(store.name());
+            if (isOfCalls ? present < tasks : present != tasks && mayGrow(part, tasks, present)) {
                 logClient.growTopic(topic, tasks);
-            } else if (present != tasks) {
+            } else if (present != tasks && !isOfCalls) {
                 throw new StartFailure(
                         StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
                         "Changelog " + topic + " has " + present + " partitions, but its sub-topology has " + tasks

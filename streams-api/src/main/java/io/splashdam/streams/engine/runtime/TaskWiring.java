@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.exchange.PackedOutputs;
+import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.task.LocalPartition;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.RequiredSerdes;
@@ -13,7 +14,6 @@ import io.splashdam.streams.engine.time.DownstreamTimes;
 import io.splashdam.streams.engine.time.GroupClock;
 import io.splashdam.streams.engine.time.InputOrder;
 import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -47,7 +47,7 @@ final class TaskWiring {
     private final StoreOpener stores;
     private final RunnerMetrics metrics;
     private final Reading reading;
-    private final Map<List<SubTopology>, Sequencer> sequencers = new IdentityHashMap<>();
+    private final Map<List<SubTopology>, WaitingRecords> waiting = new IdentityHashMap<>();
 
     private final Map<TaskId, Task> tasks = new LinkedHashMap<>();
     private final LocalPartitions localPartitions = new LocalPartitions();
@@ -125,15 +125,15 @@ final class TaskWiring {
                 config.exchange().omitsValues(),
                 config.exchange() == Exchange.LOCAL ? localPartitions : null,
                 this::logTopic,
- topic -> topicIds.computeIfAbsent(topic, logClient::topicId),
- store -> topology.changelogTopic(config.applicationId(), store),
+                topic -> topicIds.computeIfAbsent(topic, logClient::topicId),
+                store -> topology.changelogTopic(config.applicationId(), store),
                 stores::shared,
                 () -> stores.directory(new TaskId(part.id(), partition)).toFile(),
                 nowMs,
                 turn,
                 new TaskOrder(
                         order(),
-                        sequencer(part),
+                        waiting(part),
                         order().isOrdered(part.id()) ? reading::isFuture : any -> false,
                         config.isBackfill()));
         Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
@@ -143,13 +143,13 @@ final class TaskWiring {
         part.sources().forEach(source -> source.topics().forEach(topic -> connect(task, part, source, topic)));
     }
 
-    /** Tasks that exchange records in memory share their sequencer. */
-    private Sequencer sequencer(SubTopology part) {
+    /** Tasks that exchange records in memory share their waiting records. */
+    private WaitingRecords waiting(SubTopology part) {
         return taskPlan.groups().stream()
                 .filter(group -> group.stream().anyMatch(each -> each.id() == part.id()) && isExchanging(group))
                 .findFirst()
-                .map(group -> sequencers.computeIfAbsent(group, any -> new Sequencer()))
-                .orElseGet(Sequencer::new);
+                .map(group -> waiting.computeIfAbsent(group, any -> new WaitingRecords()))
+                .orElseGet(WaitingRecords::new);
     }
 
     private boolean isExchanging(List<SubTopology> group) {

@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
  * Lets the engine's thread wait until an asynchronous call or a worker has a result. A wake-up that arrives while the
  * thread is not waiting ends its next wait.
  *
- * <p>{@link #wakeup} may be called by any thread, all other methods only by the engine's thread.
+ * <p>{@link #wakeup} may be called by any thread, all other methods only by the engine's thread. The
+ * simulation overrides the clock and the wait.
  */
-final class WakeupSignal {
+class WakeupSignal {
     private volatile Runnable callback = () -> {};
     private volatile boolean isSignalled;
     private volatile @Nullable Thread waiting;

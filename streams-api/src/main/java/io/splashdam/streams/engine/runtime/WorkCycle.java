@@ -5,6 +5,8 @@ import io.splashdam.streams.engine.runtime.CommitSchedule.Pressure;
 import io.splashdam.streams.engine.runtime.CommitSchedule.Step;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Does one round of a stream thread's work: punctuate, poll, process, commit. A round takes at most {@value
@@ -14,6 +16,9 @@ import java.util.function.BooleanSupplier;
  */
 final class WorkCycle {
     static final long MAX_WAIT_MS = 100;
+
+    private static final Logger log = LoggerFactory.getLogger(WorkCycle.class);
+    private static final long WARN_AFTER_MS = 1_000;
 
     private final ThreadTasks tasks;
     private final Engine engine;
@@ -28,6 +33,8 @@ final class WorkCycle {
 
     private boolean isPaused;
     private boolean isAwaitingCalls;
+    private long awaitingSinceMs;
+    private boolean hasWarned;
 
     WorkCycle(
             ThreadTasks tasks,
@@ -53,7 +60,8 @@ final class WorkCycle {
         engine.finishCommitIfComplete();
         // The poll may have waited for a record that was written after the pause.
         isPaused |= isPausing.getAsBoolean();
-        isAwaitingPlan = (hasRead || isAwaitingPlan) && (!knowsAllPartitions.getAsBoolean() || tasks.isOutdated());
+        isAwaitingPlan = (hasRead || isAwaitingPlan)
+                && (!knowsAllPartitions.getAsBoolean() || tasks.isOutdated() || engine.isOutdated());
         process();
         commitIfDue(hasRead);
     }
@@ -105,14 +113,27 @@ final class WorkCycle {
 
     private void commitIfDue(boolean hasRead) {
         Step step = tasks.canCommit() ? schedule.next(clock.millis(), work(), hasRead) : Step.CONTINUE;
-        isAwaitingCalls = step == Step.AWAIT_CALLS;
-        if (step == Step.BEGIN_COMMIT || step == Step.COMMIT) {
+        awaitCalls(step != Step.CONTINUE && engine.hasBlockingCalls());
+        if (step != Step.CONTINUE && !isAwaitingCalls) {
             engine.beginCommit(source::wakeup);
             if (step == Step.COMMIT) {
                 engine.finishCommit();
             }
             schedule.onCommit(clock.millis());
             metrics.committed();
+        }
+    }
+
+    /** While a commit waits for records that it cannot store, no others are processed. */
+    private void awaitCalls(boolean isAwaiting) {
+        awaitingSinceMs = isAwaitingCalls ? awaitingSinceMs : clock.millis();
+        isAwaitingCalls = isAwaiting;
+        if (isAwaiting && !hasWarned && clock.millis() - awaitingSinceMs >= WARN_AFTER_MS) {
+            hasWarned = true;
+            log.warn(
+                    "Commits wait for the calls of mapAsync, because {}. Pass serdes to mapAsync with Held.with, or keep the"
+                            + " time of all attempts of a call below transaction.timeout.ms; see docs/operators.md",
+                    engine.commitObstacle());
         }
     }
 

@@ -1,22 +1,24 @@
 package io.splashdam.streams.engine.task;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.UnaryOperator;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.ArrayList;
-import io.splashdam.streams.engine.topology.TopologyNode;
-import io.splashdam.streams.engine.topology.SourceNode;
-import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.engine.topology.OperatorSpec;
-import io.splashdam.streams.engine.time.Upstream;
-import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.operator.RecordIds;
 import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.RecordIds;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.CallStore;
+import io.splashdam.streams.engine.topology.OperatorSpec;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
 /** Finds the nodes from which records reach an asynchronous call, and gives their rows {@link RecordIds}. Immutable. */
 final class CallPaths {
     private final Map<String, TopologyNode> nodes = new HashMap<>();
@@ -31,15 +33,11 @@ final class CallPaths {
                 .flatMap(part -> part.nodes().stream())
                 .toList();
         new Upstream(topology)
-                .of(all.stream().filter(CallPaths::isCall).toList())
+                .of(all.stream().filter(CallStore::isCall).toList())
                 .forEach(node -> nodes.put(node.name(), node));
         all.stream()
                 .filter(node -> contains(node.name()))
                 .forEach(node -> node.parents().forEach(parent -> edges.add(new Edge(parent, node.name()))));
-    }
-
-    private static boolean isCall(TopologyNode node) {
-        return node instanceof ProcessorNode processor && processor.operator().isAsynchronous();
     }
 
     boolean contains(String node) {
@@ -53,10 +51,13 @@ final class CallPaths {
         if (from == null || !contains(child.name())) {
             return null;
         }
-        boolean isFork = edges.stream().filter(edge -> edge.parent.equals(parent)).count() > 1;
+        boolean isFork =
+                edges.stream().filter(edge -> edge.parent.equals(parent)).count() > 1;
         UnaryOperator<Row> ids = derivesFromOneRecord(from)
                 ? new Numbering(
-                        edges.indexOf(new Edge(parent, child.name())), isFork || isCall(from), from instanceof SourceNode)
+                        edges.indexOf(new Edge(parent, child.name())),
+                        isFork || CallStore.isCall(from),
+                        from instanceof SourceNode)
                 : row -> withId(row, null);
         if (!(child instanceof SinkNode)) {
             return ids;

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -31,6 +32,9 @@ public final class RequiredSerdes {
                 }
             }
             for (StoreSpec store : part.stores()) {
+                if (CallStore.hasName(store.name())) {
+                    continue;
+                }
                 serdes.key(
                         "store " + topology.storeLabel(store.name()),
                         topology.storeSerdes(store.name()).key());

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.operator.Punctuations;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StatelessOperator;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.serde.HeadersCodec;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.MergeState;
@@ -71,6 +72,7 @@ public final class Task implements TimedTask, AutoCloseable {
 
     Task(
             TaskId id,
+            TaskPosition position,
             Map<String, TaskInput> sources,
             BiFunction<String, String, TaskInput> sourceLike,
             Map<String, Integer> stageOf,
@@ -89,7 +91,7 @@ public final class Task implements TimedTask, AutoCloseable {
         this.clock = taskProgress.clock();
         this.onClosed = onClosed;
         this.id = id;
-        this.position = new TaskPosition(id.partition());
+        this.position = position;
         this.sources = sources;
         this.sourceLike = sourceLike;
         this.operators = operators;
@@ -127,6 +129,11 @@ public final class Task implements TimedTask, AutoCloseable {
     /** Continues from the metadata of the committed offset of an input. Called before the first record. */
     public void resume(TaskInput input, CommitMetadata committed) {
         input.resume(committed.partitionTimeMs());
+        WaitingRecords.Summary calls = CallMarks.of(committed);
+        if (calls != null) {
+            order.waiting().resume(calls);
+            position.onCallsRestored();
+        }
         order.sequencer().resume(MergeState.decode(committed.order()).frontier());
         taskProgress.resume(committed.partitionTimeMs(), committed.ofTask().emittedMs());
         resumeStreamTime(committed.partitionTimeMs());
@@ -152,6 +159,7 @@ public final class Task implements TimedTask, AutoCloseable {
     public CommitMetadata commitMetadata(long partitionTimeMs) {
         Map<String, Long> timesMs = new TreeMap<>(taskProgress.emittedMs());
         operatorTimes().addTo(timesMs, "");
+        CallMarks.add(order.waiting().summary(), timesMs);
         return new CommitMetadata(partitionTimeMs, timesMs);
     }
 
@@ -351,9 +359,19 @@ public final class Task implements TimedTask, AutoCloseable {
     }
 
     @Override
+    public boolean isSettled() {
+        return order.sequencer().isEmpty();
+    }
+
+    /** Returns true if no operator holds records. */
     public boolean isIdle() {
         return order.sequencer().isEmpty()
                 && (deferring.isEmpty() || deferring.values().stream().allMatch(DeferringOperator::isIdle));
+    }
+
+    /** Returns the records that wait for the calls of this task, and of those that it exchanges records with in memory. */
+    public WaitingRecords waiting() {
+        return order.waiting();
     }
 
     /** Returns true if the task should receive no more records for now. */
@@ -386,7 +404,8 @@ public final class Task implements TimedTask, AutoCloseable {
      * Flushes the operators of one stage, upstream operators first. The stage of an operator is the number of
      * repartitionings before it.
      *
-     * @param awaitCalls returns when all asynchronous calls have been forwarded, so that later operators flush their results
+     * @param awaitCalls returns when the calls that cannot be stored have been forwarded, so that later operators flush
+     *     their results
      */
     public void flush(int stage, Runnable awaitCalls) {
         if (stage >= stages.size()) {
@@ -491,7 +510,7 @@ public final class Task implements TimedTask, AutoCloseable {
         taskProgress.clearCommitRequest();
         if (stores != null) {
             stores.onCommitBegun();
-            position.onCommitBegun();
+            position.onCommitBegun(order.waiting().summary());
         }
     }
 

@@ -1,5 +1,9 @@
 package io.splashdam.streams.engine.task;
 
+import java.util.function.Consumer;
+import java.util.Objects;
+import io.splashdam.streams.engine.operator.WaitingRecords;
+import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
@@ -77,6 +81,10 @@ public final class TaskBuilder {
     private final CallStages stages;
     private final CallPaths callPaths;
 
+/** Null if the topology has no asynchronous call. */
+private final @Nullable WaitingPlaces places;
+
+
     /**
      * Holds the environment of a task.
      *
@@ -140,6 +148,7 @@ public final class TaskBuilder {
         this.order = environment.order().plan();
         this.stages = order.stages(part.id());
         this.callPaths = new CallPaths(topology);
+this.places = CallStore.count(topology) == 0 ? null : new WaitingPlaces(topology, part, partition, environment);
     }
 
     /**
@@ -188,6 +197,9 @@ public final class TaskBuilder {
         }
         Map<String, Outputs.TopicOutput> changelogs = new LinkedHashMap<>();
         for (StoreSpec store : part.stores()) {
+            if (stores != null && CallStore.hasName(store.name())) {
+                environment.order().waiting().addStore(stores.store(store.name()));
+            }
             if (store.hasOwnChangelog()) {
                 String topic = environment.changelogTopic().apply(store.name());
                 Outputs.TopicOutput changelog = environment.outputs().topic(topic);
@@ -197,8 +209,7 @@ public final class TaskBuilder {
             }
         }
         Task task = new Task(
-                new TaskId(part.id(), partition),
-                sources,
+                new TaskId(part.id(), partition), new TaskPosition(partition, CallStore.generations(topology)), sources,
                 this::sourceLike,
                 // Records that go through repartition topics belong to a later commit, so that one stage is enough.
                 environment.localPartitions() == null ? Map.of() : FlushStages.of(topology),
@@ -243,9 +254,9 @@ public final class TaskBuilder {
 
     private void join(TopologyNode topologyNode, Operator operator) {
         operators.put(topologyNode.name(), operator);
-        if (operator instanceof DeferringOperator) {
-            delayedStores.addHolding(topologyNode.name());
-        }
+        if (operator instanceof DeferringOperator || stages.of(topologyNode.name()) > 0) {
+            (operator instanceof DeferringOperator ? List.of(topologyNode.name()) : topologyNode.parents()).forEach(delayedStores::addHolding);
+}
         boolean isGuarded = topologyNode instanceof ProcessorNode processor
                 && processor.operator() instanceof OperatorFactory factory
                 && factory.runsUserCode();
@@ -262,19 +273,11 @@ public final class TaskBuilder {
 
     private Output.@Nullable Edge edge(String parent, TopologyNode child) {
         UnaryOperator<Row> ids = callPaths.ids(parent, child);
-        Sequencer.Gate gate = gate(stages.behind(parent), stages.of(child.name()));
-        if (gate == null) {
-            return ids == null ? null : ids::apply;
+        Output.Edge gated = places == null ? null : places.ofEdge(parent, child, output(parent));
+        if (ids == null) {
+            return gated;
         }
-        return in -> {
-            Row row = ids == null ? in : ids.apply(in);
-            if (gate.isOpen()) {
-                return row;
-            }
-            Row copy = row.copy();
-            gate.reserve().complete(() -> output(parent).process(copy, child.name()));
-            return null;
-        };
+        return gated == null ? ids::apply : row -> gated.pass(ids.apply(row));
     }
 
     private Sequencer.@Nullable Gate gate(int from, int to) {
@@ -534,8 +537,9 @@ public final class TaskBuilder {
         }
 
         @Override
-        public Sequencer.@Nullable Gate gateBehind() {
-            return gate(stages.of(node.name()), stages.behind(node.name()));
+        public WaitingRecords.Place callPlace(
+                @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde, Consumer<Row> receiver) {
+            return Objects.requireNonNull(places).ofCall(node, keySerde, valueSerde, receiver);
         }
 
         @Override

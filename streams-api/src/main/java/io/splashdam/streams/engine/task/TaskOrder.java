@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.topology.Profile;
@@ -9,11 +10,15 @@ import java.util.function.LongPredicate;
 /**
  * Says how a task keeps the order of its pipeline.
  *
- * @param sequencer is shared by all tasks that exchange records in memory
+ * @param waiting is shared by all tasks that exchange records in memory
  * @param isFuture returns true for a timestamp that must not advance the time
  * @param isBackfill true if only the end of the input closes windows
  */
-public record TaskOrder(OrderPlan plan, Sequencer sequencer, LongPredicate isFuture, boolean isBackfill) {
+public record TaskOrder(OrderPlan plan, WaitingRecords waiting, LongPredicate isFuture, boolean isBackfill) {
+    public Sequencer sequencer() {
+        return waiting.sequencer();
+    }
+
     /** Returns true if the settings of an application or a test driver have {@code processing.order=time}. */
     public static boolean isByTime(Map<String, ?> settings) {
         Object given = settings.get("processing.order");
@@ -24,6 +29,6 @@ public record TaskOrder(OrderPlan plan, Sequencer sequencer, LongPredicate isFut
 
     /** Returns the order of a task that takes its records as they come. */
     public static TaskOrder none() {
-        return new TaskOrder(OrderPlan.ARRIVAL, new Sequencer(), any -> false, false);
+        return new TaskOrder(OrderPlan.ARRIVAL, new WaitingRecords(), any -> false, false);
     }
 }

@@ -2,8 +2,11 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.InputPosition;
+import io.splashdam.streams.engine.operator.WaitingRecords;
+import io.splashdam.streams.engine.topology.CallStore;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the input offsets that the stores of a task reflect. It is updated after each turn of the thread.
@@ -16,12 +19,25 @@ import java.util.Map;
  */
 public final class TaskPosition {
     private final int partition;
+    private final long generations;
     private volatile Map<TopicPartition, Long> started = Map.of();
     private volatile Map<TopicPartition, Long> processed = Map.of();
     private volatile Map<TopicPartition, Long> flushed = Map.of();
     private volatile Map<TopicPartition, Long> committed = Map.of();
 
-    TaskPosition(int partition) {
+    /** True while stored calls may hold records before the offsets. Delayed stores then report {@link #beforeCalls}. */
+    private volatile boolean hasCalls;
+
+    private volatile Map<TopicPartition, Long> beforeCalls = Map.of();
+    private boolean willHaveCalls;
+
+    // The offsets that are finished when the calls have reached a generation.
+    private Map<TopicPartition, Long> next = Map.of();
+    private long nextGeneration;
+
+    /** @param generations see {@link CallStore#generations} */
+    TaskPosition(int partition, long generations) {
+        this.generations = generations;
         this.partition = partition;
     }
 
@@ -44,12 +60,36 @@ public final class TaskPosition {
         return copy;
     }
 
-    void onCommitBegun() {
+    void onCallsRestored() {
+        hasCalls = true;
+    }
+
+    void onCommitBegun(WaitingRecords.@Nullable Summary calls) {
+        willHaveCalls = calls != null;
+        if (willHaveCalls && !hasCalls) {
+            beforeCalls = withStarted(committed);
+            hasCalls = true;
+        }
+        if (calls == null) {
+            next = Map.of();
+            nextGeneration = 0;
+        } else if (calls.generation() >= nextGeneration) {
+            beforeCalls = nextGeneration > 0 ? next : beforeCalls;
+            next = withStarted(processed);
+            nextGeneration = calls.generation() + generations;
+        }
         flushed = processed;
     }
 
     void onCommitted() {
         committed = flushed;
+        hasCalls = willHaveCalls;
+    }
+
+    private Map<TopicPartition, Long> withStarted(Map<TopicPartition, Long> offsets) {
+        Map<TopicPartition, Long> all = new HashMap<>(started);
+        all.putAll(offsets);
+        return all;
     }
 
     /**
@@ -67,6 +107,9 @@ public final class TaskPosition {
 
             @Override
             public Map<String, Map<Integer, Long>> offsets(boolean isCommitted) {
+                if (isDelayed && hasCalls) {
+                    return byTopic(isRestored ? beforeCalls : Map.of());
+                }
                 Map<TopicPartition, Long> all = new HashMap<>(isRestored ? started : Map.of());
                 all.putAll(isCommitted ? committed : isDelayed ? flushed : processed);
                 return byTopic(all);

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +52,7 @@ public final class DownstreamTimes {
     private static String entryOfTask(SubTopology part, String topic, int partition) {
         String owner = part.stores().stream()
                 .map(StoreSpec::storedName)
+                .filter(name -> !CallStore.hasName(name))
                 .sorted()
                 .findFirst()
                 .orElse(topic);

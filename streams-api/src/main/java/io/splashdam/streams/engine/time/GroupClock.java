@@ -123,7 +123,7 @@ public final class GroupClock {
 
     /** Advances between records, but not past those that wait or are known to come. Returns true if records were forwarded. */
     public boolean advance() {
-        if (!upstreamFirst.get(0).isIdle()) {
+        if (!upstreamFirst.get(0).isSettled()) {
             return advance(WatermarkInput.NONE);
         }
         long upToMs = Long.MAX_VALUE;

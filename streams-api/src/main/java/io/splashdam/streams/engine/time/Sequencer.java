@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  *   prices ─────────────► │                                       │ ─► table     {@linkplain CallStages stage}
  * </pre>
  *
- * <p>The queues are never stored, because a commit waits for all calls. Pure. Owned by the stream thread.
+ * <p>A commit stores the queues, or waits until they are empty (ADR 100). Pure. Owned by the stream thread.
  */
 public final class Sequencer {
     /** The sources stop while so many records wait. */
-    private static final int MAX_WAITING_RECORDS = 8192;
+    public static final int MAX_WAITING_RECORDS = 8192;
 
     private final Position current = new Position();
     private final Position child = new Position();
@@ -30,6 +30,7 @@ public final class Sequencer {
     private final List<Deque<Ticket>> queues = new ArrayList<>();
 
     private int waiting;
+    private long lastNumber;
     private boolean isReleasing;
     private Runnable afterRelease = () -> {};
 
@@ -37,11 +38,27 @@ public final class Sequencer {
     public static final class Ticket {
         private final Position position;
         private final int stage;
+        private int queue;
+        private long number;
         private @Nullable Runnable action;
 
         private Ticket(Position position, int stage) {
             this.position = position;
             this.stage = stage;
+        }
+
+        public Position position() {
+            return position;
+        }
+
+        /** Returns the index of the queue in which the record waits now. */
+        public int queue() {
+            return queue;
+        }
+
+        /** Returns a number that grows from the head of that queue to its tail. */
+        public long number() {
+            return number;
         }
 
         /** Sets what is done when it is the record's turn. Until then, all later records wait. */
@@ -67,8 +84,13 @@ public final class Sequencer {
 
         /** Reserves a place for the current record. */
         public Ticket reserve() {
+            return reserve(from);
+        }
+
+        /** Reserves a place in the queue of this gate that is closest to the one with this index. */
+        public Ticket reserve(int queue) {
             Ticket ticket = new Ticket(nextChild().copy(), to);
-            queues.get(from).add(ticket);
+            enqueue(ticket, Math.max(from, Math.min(queue, to - 1)));
             waiting++;
             return ticket;
         }
@@ -89,6 +111,17 @@ public final class Sequencer {
             queues.add(new ArrayDeque<>());
         }
         return new Gate(from, to);
+    }
+
+    private void enqueue(Ticket ticket, int queue) {
+        ticket.queue = queue;
+        ticket.number = nextNumber();
+        queues.get(queue).add(ticket);
+    }
+
+    /** Returns a number that is greater than that of each ticket so far. */
+    public long nextNumber() {
+        return ++lastNumber;
     }
 
     /** Continues from a committed {@link #frontier}, so that held records re-enter behind the records before them. */
@@ -112,9 +145,13 @@ public final class Sequencer {
         return stamp;
     }
 
-    /** Returns a position that is not after any later result. No record may be waiting. */
+    /** Returns a position that is not after any later result, including those of the records that wait. */
     public Position frontier() {
-        return current.sourceRecord();
+        Position least = current;
+        for (Deque<Ticket> queue : queues) {
+            least = queue.isEmpty() ? least : Position.min(least, queue.getFirst().position);
+        }
+        return least.sourceRecord();
     }
 
     /** Gives what no record causes, such as a punctuation by the wall clock, the position of the earliest waiting record. */
@@ -140,7 +177,7 @@ public final class Sequencer {
                     begin(first.position);
                     run(first.action);
                 } else {
-                    queues.get(i + 1).add(first);
+                    enqueue(first, i + 1);
                 }
             }
         }
@@ -183,6 +220,11 @@ public final class Sequencer {
 
     public boolean isEmpty() {
         return waiting == 0;
+    }
+
+    /** Returns the number of tickets in all queues. */
+    public int waiting() {
+        return waiting;
     }
 
     public boolean isFull() {

@@ -14,8 +14,8 @@ public interface TimedTask {
     /** See {@link Sequencer#afterRelease}. */
     void afterCalls(Runnable action);
 
-    /** Returns true if no record waits for an asynchronous call. */
-    boolean isIdle();
+    /** Returns true if no record waits for an asynchronous call that needs order. */
+    boolean isSettled();
 
     /** Returns the stream time in milliseconds, or -1 before the first record. */
     long streamTimeMs();

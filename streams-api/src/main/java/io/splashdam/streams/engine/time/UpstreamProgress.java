@@ -43,8 +43,12 @@ public final class UpstreamProgress {
     /** A partition that an application reads. */
     public record Input(String applicationId, TopicPartition partition) {}
 
-    /** A committed offset and its metadata. */
-    public record Committed(long offset, long partitionTimeMs, MergeState state) {}
+    /**
+     * A committed offset and its metadata.
+     *
+     * @param hasOpenCalls true if records before the offset still wait for asynchronous calls that need order
+     */
+    public record Committed(long offset, long partitionTimeMs, MergeState state, boolean hasOpenCalls) {}
 
     /**
      * What the log has answered. The ends must have been read after the commits, so that they include all results of
@@ -133,7 +137,7 @@ public final class UpstreamProgress {
     }
 
     private Committed committed(Input input) {
-        return round.commits.getOrDefault(input, new Committed(0, WatermarkInput.NONE, MergeState.NONE));
+        return round.commits.getOrDefault(input, new Committed(0, WatermarkInput.NONE, MergeState.NONE, false));
     }
 
     private List<Task> tasksOf(Part part) {
@@ -164,7 +168,7 @@ public final class UpstreamProgress {
         for (Map.Entry<String, Promise> each : ofWriters.entrySet()) {
             Input input = new Input(part.application().id(), new TopicPartition(each.getKey(), number));
             Committed commit = committed(input);
-            promise = promise.and(ofInput(input, commit.offset, each.getValue()));
+            promise = promise.and(ofInput(input, commit.hasOpenCalls ? -1 : commit.offset, each.getValue()));
             position = Position.max(position, commit.state.frontier());
             commit.state.times().forEach((topic, time) -> times.merge(topic, time, WriterTime::and));
         }

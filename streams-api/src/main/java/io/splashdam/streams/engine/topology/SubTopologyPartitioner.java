@@ -46,7 +46,7 @@ final class SubTopologyPartitioner {
         nodes.values().forEach(topologyNode -> groupOf(groups, topologyNode).add(topologyNode));
         List<SubTopology> cut = new ArrayList<>();
         for (List<TopologyNode> group : groups.values()) {
-            cut.add(new SubTopology(cut.size(), group, storesOf(group)));
+            cut.add(new SubTopology(cut.size(), group, storesOf(cut.size(), group)));
         }
         return cut;
     }
@@ -59,8 +59,12 @@ final class SubTopologyPartitioner {
         return group;
     }
 
-    private List<StoreSpec> storesOf(List<TopologyNode> group) {
+    private List<StoreSpec> storesOf(int id, List<TopologyNode> group) {
         Map<String, StoreSpec> found = new TreeMap<>();
+        if (group.stream().anyMatch(CallStore::isCall)) {
+            StoreSpec calls = CallStore.of(id);
+            found.put(calls.name(), calls);
+        }
         for (TopologyNode topologyNode : group) {
             if (topologyNode instanceof ProcessorNode processor) {
                 for (String name : processor.stores()) {

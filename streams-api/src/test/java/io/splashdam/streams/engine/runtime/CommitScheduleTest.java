@@ -63,11 +63,11 @@ class CommitScheduleTest {
     }
 
     @Test
-    void dueCommitWaitsForAsynchronousCalls() {
+    void openCallsPostponeACommitOnlyUntilTheEndOfTheInterval() {
         assertThat(times.next(1_099, CALLING, false)).isEqualTo(Step.CONTINUE);
-        assertThat(times.next(1_100, CALLING, false)).isEqualTo(Step.AWAIT_CALLS);
+        assertThat(times.next(1_100, CALLING, false)).isEqualTo(Step.BEGIN_COMMIT);
         assertThat(times.next(1_000, new Work(true, false, true, false, Pressure.COMMIT), true))
-                .isEqualTo(Step.AWAIT_CALLS);
+                .isEqualTo(Step.COMMIT);
     }
 
     @Test

@@ -65,14 +65,18 @@ public final class SimulatedThread {
         }
     }
 
-    /** @param background runs the jobs that a real thread leaves to other threads */
+    /**
+     * @param background runs the jobs that a real thread leaves to other threads
+     * @param whileBlocked lets services answer while the thread waits for them
+     */
     public record Ports(
             LogClient log,
             RecordSource source,
             OutputTransaction transaction,
             StoreOpener stores,
             Executor background,
-            InstantSource clock) {}
+            InstantSource clock,
+            Runnable whileBlocked) {}
 
     public SimulatedThread(Application application, TaskPlan plan, Ports ports) {
         this.application = application;
@@ -105,6 +109,7 @@ public final class SimulatedThread {
     private void ignoreRealTime() {
         try {
             wiring = (TaskWiring) field(Engine.class, "wiring").get(engine);
+            field(Turn.class, "signal").set(wiring.turn(), new SimulatedSignal());
             field(Alarm.class, "isSet").set(field(Turn.class, "alarm").get(wiring.turn()), true);
             field(WorkLimit.class, "budgetNs")
                     .set(field(RecordFlow.class, "exchangeLimit").get(wiring.flow()), Long.MAX_VALUE);
@@ -215,7 +220,7 @@ public final class SimulatedThread {
                 false,
                 null,
                 topic -> Exchange.TOPIC.topic(topology, id, topic),
- topic -> "",
+                topic -> "",
                 store -> topology.changelogTopic(id, store),
                 opener::shared,
                 () -> null,
@@ -228,6 +233,23 @@ public final class SimulatedThread {
             opened.all().forEach(store -> store.setClock(timestampMs -> timestampMs));
         }
         return new TaskBuilder(topology, part, partition, environment).build(opened);
+    }
+
+    /** Has the simulated time, and the time for which this thread has been blocked. */
+    private final class SimulatedSignal extends WakeupSignal {
+        private static final long STEP_MS = 50;
+        private long blockedMs;
+
+        @Override
+        long nowMs() {
+            return ports.clock().millis() + blockedMs;
+        }
+
+        @Override
+        void await(long untilMs) {
+            blockedMs += STEP_MS;
+            ports.whileBlocked().run();
+        }
     }
 
     private final class Tasks implements ThreadTasks {

@@ -5,6 +5,7 @@ import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.GroupLayout;
+import io.splashdam.streams.engine.runtime.OpenCallsCheck;
 import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.SimulatedThread;
 import io.splashdam.streams.engine.runtime.StoreOpener;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Runs one application on simulated instances. With {@code exchange=packed}, 1 to 4 instances share the tasks, and the
@@ -29,7 +31,7 @@ final class Deployment {
     private final Random random;
     private final InstantSource clock;
     private final int bufferBytes;
-    private final boolean hasBlockingCalls;
+
     private TaskPlan plan;
     private final GroupLayout layout;
     private final List<Instance> instances = new ArrayList<>();
@@ -66,8 +68,6 @@ final class Deployment {
                 oneOf(100, 1_000, 1 << 20),
                 oneOf(10, 100, 300));
         this.plan = application.plan(log);
-        this.hasBlockingCalls = plan.partitions().keySet().stream()
-                .anyMatch(part -> !plan.order().stages(part).blocking().isEmpty());
         if (!isLocal()) {
             plan.repartitionPartitionCounts()
                     .forEach((topic, count) -> log.createTopicIfAbsent(Exchange.physical(id, topic), count, Map.of()));
@@ -93,6 +93,7 @@ final class Deployment {
 
     /** Lets the instances work, starts those that are down, and assigns tasks. Each of these happens only by chance. */
     void step() {
+        calls.setCaller(application.id());
         for (Instance instance : instances) {
             if (instance.thread == null) {
                 if (random.nextInt(6) == 0) {
@@ -112,12 +113,18 @@ final class Deployment {
         instance.backgroundJobs = new ArrayList<>();
         StoreOpener stores =
                 (task, specs) -> instance.disk.computeIfAbsent(task, any -> new MemoryBackend(specs.size()));
-        calls.beginStep(instance, true);
+
         instance.thread = new SimulatedThread(
                 application,
                 plan,
                 new SimulatedThread.Ports(
-                        log, instance.source, instance.transaction, stores, instance.backgroundJobs::add, clock));
+                        log,
+                        instance.source,
+                        instance.transaction,
+                        stores,
+                        instance.backgroundJobs::add,
+                        clock,
+                        calls::endSome));
         if (isLocal()) {
             instance.thread.startGroup(instances.indexOf(instance));
         } else {
@@ -135,9 +142,7 @@ final class Deployment {
         if (random.nextBoolean()) {
             instance.transaction.decide(true);
         }
-        boolean mayCommit = random.nextBoolean();
-        calls.beginStep(instance, mayCommit || hasBlockingCalls);
-        instance.thread.runCycle(mayCommit);
+        instance.thread.runCycle(random.nextBoolean());
         instance.thread.expectBoundedQueues(bufferBytes, instance.source.maxBatchBytes());
     }
 
@@ -146,18 +151,19 @@ final class Deployment {
             return false;
         }
         Trace.print("%s: instance %s gets task %s", application.id(), instances.indexOf(instance), task);
-        calls.beginStep(instance, true);
+
         instance.thread.add(task, layout);
         return instance.tasks.add(task);
     }
 
     /** Crashes an instance, revokes one of its tasks, or lets it write its stores to its disk. */
     void disturb() {
+        calls.setCaller(application.id());
         Instance instance = anyInstance();
         if (instance.thread == null) {
             return;
         }
-        calls.beginStep(instance, true);
+
         int choice = random.nextInt(3);
         if (choice == 0) {
             crash(instance);
@@ -194,14 +200,17 @@ final class Deployment {
         return instances.get(random.nextInt(instances.size()));
     }
 
-    /** Returns the input partitions that have records after their committed offsets. */
+    /** Returns the input partitions that have records after their committed offsets, or in stored calls. */
     List<TopicPartition> laggingPartitions() {
         Map<TopicPartition, Long> committed = log.latestCommittedOffsets(application.id());
+        Set<TopicPartition> withCalls =
+                OpenCallsCheck.stored(application.id(), log).keySet();
         return layout.tasks().stream()
                 .flatMap(task -> layout.inputs(task).stream())
-                .filter(input -> !log.partition(input)
-                        .recordsFrom(committed.getOrDefault(input, 0L))
-                        .isEmpty())
+                .filter(input -> withCalls.contains(input)
+                        || !log.partition(input)
+                                .recordsFrom(committed.getOrDefault(input, 0L))
+                                .isEmpty())
                 .toList();
     }
 

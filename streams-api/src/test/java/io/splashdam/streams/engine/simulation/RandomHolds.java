@@ -176,7 +176,7 @@ final class RandomHolds {
             case 3 -> {
                 describe("  mapAsync");
                 return chain.with(
-                        in.mapAsync(calls, Async.unordered().withTimeout(Duration.ofSeconds(30))),
+                        in.mapAsync(calls, OpenCalls.withRetries(Async.unordered())),
                         all -> all.map(each ->
                                 Message.of(each.timestampMs(), each.keyText(), OpenCalls.resultOf(each.valueText()))));
             }

@@ -224,10 +224,10 @@ final class RandomOperators {
         KStream<String, String> in = flows.stream();
         Async how = List.of(Async.ordered(), Async.perKey(), Async.unordered())
                 .get(random.nextInt(3))
-                .withMaxInFlight(1 << random.nextInt(6))
-                .withTimeout(Duration.ofSeconds(30));
+                .withMaxInFlight(1 << random.nextInt(6));
         flows.addStateless(
-                "mapAsync " + how.order(), calls == null ? in.mapValues(OpenCalls::resultOf) : in.mapAsync(calls, how));
+                "mapAsync " + how.order(),
+                calls == null ? in.mapValues(OpenCalls::resultOf) : in.mapAsync(calls, OpenCalls.withRetries(how)));
     }
 
     private void process() {

@@ -24,7 +24,7 @@ final class Simulation {
     private static final int MAX_STEPS = 100_000;
 
     private final Random random;
-    private final OpenCalls calls = new OpenCalls();
+    private final OpenCalls calls;
     private final SimulatedLog log;
     private final Scenario scenario;
     private final Pipeline pipeline;
@@ -39,6 +39,7 @@ final class Simulation {
     private long nowMs = 1_800_000_000_000L;
 
     Simulation(long seed) {
+        calls = new OpenCalls(seed);
         // The first numbers of generators with neighbouring seeds are similar.
         random = new Random(new SplittableRandom(seed).nextLong());
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
@@ -121,7 +122,7 @@ final class Simulation {
     private void step() {
         nowMs += STEP_MS;
         deployments.forEach(Deployment::step);
-        calls.completeSome(random);
+        calls.endSome();
         log.writeMarkers(marker -> random.nextInt(markerSlowness) == 0);
     }
 

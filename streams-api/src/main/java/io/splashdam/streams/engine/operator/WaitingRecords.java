@@ -1,0 +1,324 @@
+package io.splashdam.streams.engine.operator;
+
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.RawStore;
+import io.splashdam.state.StateCursor;
+import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.errors.TopologyException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the records that wait in or behind asynchronous calls, for the tasks that share a {@link Sequencer}. A commit
+ * stores them, and after a restart they enter their places again, in their order (ADR 100). A record that cannot be
+ * stored makes the commit wait.
+ *
+ * <pre>
+ *   ~queue:4 number:8 ─► layout:4 place position row          the oldest record has the smallest key
+ * </pre>
+ *
+ * <p>Owned by the stream thread.
+ */
+public final class WaitingRecords {
+    /** The queue of calls that need no order. They have passed all other queues. */
+    private static final int NO_QUEUE = Integer.MAX_VALUE;
+
+    private final Sequencer sequencer = new Sequencer();
+    private final Map<String, Place> places = new HashMap<>();
+    private final Set<Entry> entries = new LinkedHashSet<>();
+
+    /** New entries go to the first store. */
+    private final List<RawStore> stores = new ArrayList<>();
+
+    private final List<Runnable> deletions = new ArrayList<>();
+    private int entriesInQueues;
+    private boolean isRestored;
+    private boolean isDraining;
+    private boolean isFlushing;
+
+    /** Grows at a commit if all records that waited at its last increase have left. */
+    private long generation;
+
+    /** Describes the stored records. Offsets are committed with it, because they are ahead of these records. */
+    public record Summary(long generation, int layout, boolean isOrdered) {}
+
+    private @Nullable Summary summary;
+
+    public Sequencer sequencer() {
+        return sequencer;
+    }
+
+    /** A call or an edge of one task. */
+    public final class Place {
+        private final String id;
+        private final int layout;
+        private final Sequencer.@Nullable Gate gate;
+        private final WaitingFormat format;
+        private final boolean isStorable;
+        private final Consumer<Row> receiver;
+        private int restoredQueue;
+
+        private Place(
+                String id,
+                int layout,
+                Sequencer.@Nullable Gate gate,
+                WaitingFormat format,
+                boolean isStorable,
+                Consumer<Row> receiver) {
+            this.id = id;
+            this.layout = layout;
+            this.gate = gate;
+            this.format = format;
+            this.isStorable = isStorable;
+            this.receiver = receiver;
+        }
+
+        /** Returns true if records leave this place in the order of the sequencer. */
+        public boolean isOrdered() {
+            return gate != null;
+        }
+
+        /** Adds a row that stays valid. */
+        public Entry add(Row row) {
+            Entry entry = new Entry(this, row, gate == null ? null : gate.reserve(restoredQueue));
+            entries.add(entry);
+            entriesInQueues += gate == null ? 0 : 1;
+            return entry;
+        }
+
+        /** Returns true while a commit waits for records that cannot be stored. */
+        public boolean isDraining() {
+            return isDraining;
+        }
+
+        /** See {@link #beginFlush}. */
+        public boolean isFlushing() {
+            return isFlushing;
+        }
+    }
+
+    /** One waiting record. */
+    public final class Entry {
+        private final Place place;
+        private final Row row;
+        private final Sequencer.@Nullable Ticket ticket;
+        private final long number = sequencer.nextNumber();
+        private final long bornIn = generation;
+        private boolean isSerialized;
+        private byte @Nullable [] bytes;
+        private byte @Nullable [] storedKey;
+
+        private Entry(Place place, Row row, Sequencer.@Nullable Ticket ticket) {
+            this.place = place;
+            this.row = row;
+            this.ticket = ticket;
+        }
+
+        /** Serializes the row at the first call. Returns false if it cannot be stored. */
+        public boolean serialize() {
+            if (!isSerialized) {
+                isSerialized = true;
+                bytes = !place.isStorable || stores.isEmpty() ? null : place.format.write(row);
+            }
+            return bytes != null;
+        }
+
+        /** Removes the record and runs an action: now, or when it is the record's turn. */
+        public void complete(Runnable action) {
+            Runnable leave = () -> {
+                entries.remove(this);
+                entriesInQueues -= ticket == null ? 0 : 1;
+                deleteStored();
+                action.run();
+            };
+            if (ticket == null) {
+                leave.run();
+            } else {
+                ticket.complete(leave);
+            }
+        }
+
+        private void deleteStored() {
+            byte[] key = storedKey;
+            if (key != null) {
+                deletions.add(() -> stores.get(0).delete(key));
+            }
+        }
+
+        /** A record gets another key when it moves to the next queue. */
+        private void store() {
+            byte[] key = ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+                    .putInt(~(ticket == null ? NO_QUEUE : ticket.queue()))
+                    .putLong(ticket == null ? number : ticket.number())
+                    .array();
+            if (Arrays.equals(key, storedKey)) {
+                return;
+            }
+            deleteStored();
+            ByteSink value = new ByteSink(256);
+            value.writeInt(place.layout);
+            StoredRow.writeText(place.id, value);
+            Position position = ticket == null ? Position.FIRST : ticket.position();
+            value.writeInt(position.length());
+            for (int i = 0; i < position.length(); i++) {
+                value.writeLong(position.number(i));
+            }
+            value.write(Objects.requireNonNull(bytes), 0, bytes.length);
+            stores.get(0).put(key, Arrays.copyOf(value.array(), value.size()));
+            storedKey = key;
+        }
+    }
+
+    public void addStore(RawStore store) {
+        stores.add(store);
+    }
+
+    /**
+     * Adds a place.
+     *
+     * @param id is the same in each run
+     * @param layout differs between topologies in which the id may mean different places
+     * @param gate null if the records need no order
+     * @param isStorable false if commits wait for all records at this place
+     * @param receiver gets the rows that an earlier run has stored
+     */
+    public Place place(
+            String id,
+            int layout,
+            Sequencer.@Nullable Gate gate,
+            WaitingFormat format,
+            boolean isStorable,
+            Consumer<Row> receiver) {
+        Place place = new Place(id, layout, gate, format, isStorable, receiver);
+        places.put(id, place);
+        return place;
+    }
+
+    /** Returns false if no record can ever wait. */
+    public boolean hasPlaces() {
+        return !places.isEmpty();
+    }
+
+    /** Continues from the summary of the last commit. */
+    public void resume(Summary committed) {
+        summary = committed;
+        generation = Math.max(generation, committed.generation);
+    }
+
+    /**
+     * Passes the stored records to their places. Called when all tasks exist, and before their first record.
+     *
+     * @return true if that needs a commit. Later calls have no effect, and return false
+     */
+    public boolean restore() {
+        if (isRestored) {
+            return false;
+        }
+        isRestored = true;
+        Position frontier = sequencer.frontier();
+        // The records are older than the committed generation.
+        generation--;
+        for (RawStore store : stores) {
+            try (StateCursor cursor = store.range(null, null)) {
+                while (cursor.next()) {
+                    byte[] key = cursor.key();
+                    deletions.add(() -> store.delete(key));
+                    restore(~ByteBuffer.wrap(key).getInt(), ByteBuffer.wrap(cursor.value()));
+                }
+            }
+        }
+        sequencer.begin(frontier);
+        generation++;
+        return summary != null || !deletions.isEmpty();
+    }
+
+    private void restore(int queue, ByteBuffer from) {
+        int layout = from.getInt();
+        String id = StoredRow.readText(from);
+        Place place = places.get(id);
+        if (place == null || place.layout != layout) {
+            throw new TopologyException("a record of another topology still waits for mapAsync, at " + id
+                    + ". Run the previous version until it has caught up, or use splashdam reset");
+        }
+        Position position = new Position();
+        for (int left = from.getInt(); left > 0; left--) {
+            position.append(from.getLong());
+        }
+        sequencer.begin(position);
+        place.restoredQueue = queue;
+        place.receiver.accept(place.format.read(from));
+        place.restoredQueue = 0;
+    }
+
+    /** Returns true if a commit has to wait. Until the commit, calls that it does not need are no longer started. */
+    public boolean blocksCommit() {
+        boolean isBlocked =
+                sequencer.waiting() > entriesInQueues || !entries.stream().allMatch(Entry::serialize);
+        isDraining |= isBlocked;
+        return isBlocked;
+    }
+
+    /**
+     * Called before the caches are flushed. Until {@link #store}, only operators with records that cannot be stored may
+     * forward results. The flush has just reached these, but it may have passed the caches behind all others.
+     */
+    public void beginFlush() {
+        isFlushing = true;
+    }
+
+    /** Says why a commit waits, and what to do. */
+    public String obstacle() {
+        return sequencer.waiting() > entriesInQueues
+                ? "the time of a later operator waits behind a call"
+                : entries.stream()
+                        .filter(entry -> !entry.serialize())
+                        .findFirst()
+                        .map(entry -> "a record at " + entry.place.id + " cannot be stored")
+                        .orElse("");
+    }
+
+    /**
+     * Updates the store for a commit. Nothing may {@linkplain #blocksCommit block} it.
+     *
+     * @return true if the offsets have to be committed too, because they have or need a {@link #summary}
+     */
+    public boolean store() {
+        isDraining = false;
+        isFlushing = false;
+        // A new record can have the key of one from an earlier run.
+        runDeletions();
+        entries.forEach(Entry::store);
+        runDeletions();
+        boolean hadSummary = summary != null;
+        if (entries.isEmpty()) {
+            generation = 0;
+            summary = null;
+            return hadSummary;
+        }
+        generation += entries.iterator().next().bornIn >= generation ? 1 : 0;
+        int layout =
+                entries.stream().mapToInt(entry -> entry.place.layout).max().orElseThrow();
+        summary = new Summary(generation, layout, entriesInQueues > 0);
+        return true;
+    }
+
+    private void runDeletions() {
+        deletions.forEach(Runnable::run);
+        deletions.clear();
+    }
+
+    /** Describes what the last commit has stored. Null if that is nothing. */
+    public @Nullable Summary summary() {
+        return summary;
+    }
+}

@@ -1,0 +1,156 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.WaitingFormat;
+import io.splashdam.streams.engine.operator.WaitingRecords.Place;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.ConfiguredSerde;
+import io.splashdam.streams.engine.time.CallStages;
+import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.topology.CallStore;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import io.splashdam.streams.processor.TaskId;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the places of one task at which records wait for asynchronous calls. Used by the thread that builds the task. */
+final class WaitingPlaces {
+    private final ProcessorTopology topology;
+    private final SubTopology part;
+    private final TaskId task;
+    private final TaskBuilder.Environment environment;
+    private final CallStages stages;
+    private final int layoutOfCalls;
+    private final int layoutOfEdges;
+    private final boolean dependsOnTime;
+    private final @Nullable Serde<?> defaultKeySerde;
+    private final @Nullable Serde<?> defaultValueSerde;
+
+    WaitingPlaces(ProcessorTopology topology, SubTopology part, int partition, TaskBuilder.Environment environment) {
+        this.topology = topology;
+        this.part = part;
+        this.task = new TaskId(part.id(), partition);
+        this.environment = environment;
+        this.dependsOnTime = environment.order().plan().isTimed(part.id())
+                || topology.subTopologies().stream()
+                        .flatMap(each -> each.stores().stream())
+                        .anyMatch(store -> store.shape().isExpiring());
+        this.defaultKeySerde =
+                ConfiguredSerde.newInstanceOf(environment.serdes().key());
+        this.defaultValueSerde =
+                ConfiguredSerde.newInstanceOf(environment.serdes().value());
+        this.stages = environment.order().plan().stages(part.id());
+        this.layoutOfCalls = CallStore.layoutOfCalls(topology, environment.localPartitions() != null);
+        this.layoutOfEdges = CallStore.layoutOfEdges(topology, environment.localPartitions() != null);
+    }
+
+    /** Implements {@link OperatorContext#callPlace}. */
+    Place ofCall(ProcessorNode node, @Nullable Serde<?> keys, @Nullable Serde<?> values, Consumer<Row> receiver) {
+        Sequencer.Gate gate = gate(stages.of(node.name()), stages.behind(node.name()));
+        return environment
+                .order()
+                .waiting()
+                .place(
+                        node.name() + " in task " + task,
+                        layoutOfCalls,
+                        gate,
+                        format(node.parents().get(0), node, keys, values),
+                        isStorable(gate),
+                        receiver);
+    }
+
+    /**
+     * Returns what lets the records for a child wait behind the calls of other branches. Null if there are no such calls.
+     * The edge still gets the records that a run with another order has stored.
+     */
+    Output.@Nullable Edge ofEdge(String parent, TopologyNode child, Output output) {
+        Sequencer.Gate gate = gate(stages.behind(parent), stages.of(child.name()));
+        GatedEdge edge = new GatedEdge(gate, row -> output.process(row, child.name()));
+        edge.place = environment
+                .order()
+                .waiting()
+                .place(
+                        parent + " to " + child.name() + " in task " + task,
+                        layoutOfEdges,
+                        gate,
+                        format(parent, child, null, null),
+                        isStorable(gate) && !isRestoredFromInput(child),
+                        edge::hold);
+        return gate == null ? null : edge;
+    }
+
+    private static final class GatedEdge implements Output.Edge {
+        private final Sequencer.@Nullable Gate gate;
+        private final Consumer<Row> child;
+        private @Nullable Place place;
+
+        GatedEdge(Sequencer.@Nullable Gate gate, Consumer<Row> child) {
+            this.gate = gate;
+            this.child = child;
+        }
+
+        @Override
+        public @Nullable Row pass(Row row) {
+            if (gate == null || gate.isOpen()) {
+                return row;
+            }
+            hold(row.copy());
+            return null;
+        }
+
+        void hold(Row row) {
+            Objects.requireNonNull(place).add(row).complete(() -> child.accept(row));
+        }
+    }
+
+    private Sequencer.@Nullable Gate gate(int from, int to) {
+        return from < to ? environment.order().sequencer().gate(from, to) : null;
+    }
+
+    /**
+     * Time needs empty queues at each commit: holds end only while no record waits, and the deletions of expired rows enter
+     * the queues during the flush.
+     */
+    private boolean isStorable(Sequencer.@Nullable Gate gate) {
+        return !environment.commitsEachRecord() && (gate == null || !dependsOnTime);
+    }
+
+    /** Such a table would be restored with the rows that still wait. */
+    private boolean isRestoredFromInput(TopologyNode node) {
+        return node instanceof ProcessorNode table
+                && table.operator().isTableSource()
+                && part.stores().stream()
+                        .anyMatch(store ->
+                                store.sourceTopic() != null && table.stores().contains(store.name()));
+    }
+
+    /** The records of a source have its serdes, unless others are given. */
+    private WaitingFormat format(String parent, TopologyNode node, @Nullable Serde<?> keys, @Nullable Serde<?> values) {
+
+        String topic = topology.changelogTopic(environment.applicationId(), node.name());
+        Codec<?> defaultKeys = codec(defaultKeySerde, null, topic);
+        Codec<?> defaultValues = codec(defaultValueSerde, null, topic);
+        SourceNode source = part.sources().stream()
+                .filter(each -> each.name().equals(parent))
+                .findFirst()
+                .orElse(null);
+        Codec<?> sourceKeys = source == null ? null : codec(source.keySerde(), defaultKeys, topic);
+        Codec<?> sourceValues = source == null ? null : codec(source.valueSerde(), defaultValues, topic);
+        return new WaitingFormat(
+                new WaitingFormat.Side(codec(keys, sourceKeys, topic), defaultKeys),
+                new WaitingFormat.Side(codec(values, sourceValues, topic), defaultValues));
+    }
+
+    private static @Nullable Codec<?> codec(@Nullable Serde<?> serde, @Nullable Codec<?> otherwise, String topic) {
+        return serde == null ? otherwise : Codecs.forStore(serde, topic);
+    }
+}
