@@ -217,7 +217,7 @@ class ChangedExchangeIT {
         rig.start(Mode.EMBEDDED, ChangedExchangeIT::closedCounts, "exchange", "packed")
                 .close();
         assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, ChangedExchangeIT::closedCounts, "exchange", "topic"))
-                .hasMessageContainingAll("AsyncCall.id()", "state.changes.accept=exchange@topic");
+                .hasMessageContainingAll("recordMetadata()", "state.changes.accept=exchange@topic");
         rig.start(
                 Mode.EMBEDDED,
                 ChangedExchangeIT::closedCounts,

@@ -34,7 +34,7 @@ public record ApplicationState(
     /** The causes whose records are not lost. */
     public static final Set<String> SAVED_CAUSES = Set.of(DEAD_LETTER_CAUSE, "saved_late");
 
-    private static final double BOTTLENECK_THREADS = 0.5;
+    public static final double BOTTLENECK_THREADS = 0.5;
     private static final long BOTTLENECK_LAG_MS = 500;
 
     /** Holds the report of an instance, and the node that has it. */
@@ -44,10 +44,11 @@ public record ApplicationState(
      * Describes the work of a step in all instances.
      *
      * @param busyThreads the average number of threads in the step
-     * @param busy that number as a fraction of the threads that could be in it
+     * @param busy that number as a fraction of the threads that could be in it, or the used share of the limit of its calls
      * @param operators the reports of its nodes
      */
-    public record Load(double rate, double busyThreads, double busy, List<InstanceReport.Operator> operators) {
+    public record Load(
+            double rate, double busyThreads, double busy, CallLoad calls, List<InstanceReport.Operator> operators) {
         public double msPerRecord() {
             return rate > 0 ? busyThreads * 1_000 / rate : Double.NaN;
         }
@@ -100,7 +101,7 @@ public record ApplicationState(
         return lagMsByTopic.getOrDefault(step.topic(), 0L);
     }
 
-    /** Returns the step that is stuck, or that takes most of the time while records are waiting. */
+    /** Returns the step that is stuck, that takes most of the time while records are waiting, or for whose calls they wait. */
     public Optional<Step> bottleneck() {
         return steps.all().stream()
                 .filter(step -> !load(step).stuck().isEmpty())
@@ -108,6 +109,11 @@ public record ApplicationState(
                 .or(() -> steps.all().stream()
                         .filter(step -> load(step).busyThreads() >= BOTTLENECK_THREADS)
                         .max(Comparator.comparingDouble(step -> load(step).busyThreads()))
-                        .filter(step -> lagMs() >= BOTTLENECK_LAG_MS));
+                        .filter(step -> lagMs() >= BOTTLENECK_LAG_MS))
+                .or(() -> steps.all().stream()
+                        .filter(step -> load(step).calls().isOverdue()
+                                || (load(step).calls().now().waiting() > 0 && lagMs() >= BOTTLENECK_LAG_MS))
+                        .max(Comparator.comparingLong(
+                                step -> load(step).calls().now().oldestMs())));
     }
 }

@@ -1,6 +1,7 @@
 package io.splashdam.console.snapshot;
 
 import io.splashdam.broker.console.InstanceReport;
+import io.splashdam.broker.console.InstanceReport.Calls;
 import io.splashdam.broker.console.InstanceReport.Input;
 import io.splashdam.console.report.NodeReport;
 import io.splashdam.console.snapshot.ApplicationState.Instance;
@@ -155,6 +156,10 @@ final class Applications {
         List<InstanceReport.Operator> operators = new ArrayList<>();
         double rate = Double.NaN;
         double busyThreads = Double.NaN;
+        Calls calls = Calls.NONE;
+        double attempts = 0;
+        double failures = 0;
+        double attemptMs = 0;
         for (InstanceReport.Node node : step.nodes()) {
             if (node.topics().size() > MAX_TOPICS_WITH_COUNTERS
                     && !node.topics().subList(0, MAX_TOPICS_WITH_COUNTERS).contains(step.topic())) {
@@ -168,6 +173,13 @@ final class Applications {
                 if (operator.records() >= 0 && step.entries().contains(node.name())) {
                     rate = plus(rate, rates.ofCounter(List.of("records", key), report.timeMs(), operator.records()));
                 }
+                Calls own = operator.calls();
+                calls = calls.plus(own);
+                if (own.limit() > 0) {
+                    attempts += rates.ofCounter(List.of("attempts", key), report.timeMs(), own.attempts());
+                    failures += rates.ofCounter(List.of("failures", key), report.timeMs(), own.failures());
+                    attemptMs += rates.ofCounter(List.of("attemptMs", key), report.timeMs(), own.attemptMs());
+                }
                 if (operator.busyMs() >= 0) {
                     busyThreads = plus(
                             busyThreads,
@@ -175,10 +187,12 @@ final class Applications {
                 }
             }
         }
+        double usedLimit = calls.limit() > 0 ? (double) calls.inFlight() / calls.limit() : 0;
         return new Load(
                 Double.isNaN(rate) ? uncounted : rate,
                 busyThreads,
-                Math.min(1, busyThreads / Math.max(1, threads)),
+                Math.min(1, Math.max(usedLimit, busyThreads / Math.max(1, threads))),
+                new CallLoad(calls, attemptMs / attempts, failures / attempts),
                 operators);
     }
 

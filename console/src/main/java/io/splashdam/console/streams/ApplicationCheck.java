@@ -33,6 +33,9 @@ public record ApplicationCheck(History history) implements Check {
     /** A task waits briefly for each commit of its writers. */
     private static final long MAX_WAITING_MS = 10_000;
 
+    private static final double MIN_FAILURE_SHARE = 0.01;
+    private static final long MIN_RETRIES = 100;
+
     @Override
     public List<Finding> findings(Snapshot snapshot) {
         List<Finding> found = new ArrayList<>();
@@ -44,6 +47,9 @@ public record ApplicationCheck(History history) implements Check {
             cause.ifPresent(found::add);
             waiting.ifPresent(found::add);
             lateLoss(application).ifPresent(found::add);
+            if (cause.isEmpty()) {
+                failingCalls(application).ifPresent(found::add);
+            }
             if (cause.isEmpty() && waiting.isEmpty()) {
                 overload(application)
                         .or(() -> Lagging.check(
@@ -127,21 +133,39 @@ public record ApplicationCheck(History history) implements Check {
     private Optional<Finding> bottleneck(long nowMs, ApplicationState application, Step step) {
         ApplicationState.Load load = application.load(step);
         boolean isStuck = !load.stuck().isEmpty();
-        boolean isOverloaded = load.msPerRecord() >= MIN_SLOW_MS
-                && application.lagMs() >= MIN_LAG_MS
-                && application.lag() + application.growth() * MAX_CATCH_UP_SECONDS > 0;
-        if (!isStuck && !isOverloaded) {
+        boolean isOverloaded =
+                (load.msPerRecord() >= MIN_SLOW_MS || load.calls().makesCalls())
+                        && application.lagMs() >= MIN_LAG_MS
+                        && application.lag() + application.growth() * MAX_CATCH_UP_SECONDS > 0;
+        if (!isStuck && !isOverloaded && !load.calls().isOverdue()) {
             return Optional.empty();
         }
-        Subject whole = Subject.ofApplication(application.id());
-        Subject subject = new Subject(
-                whole.name() + " › " + step.name(),
-                whole.link() + "?step=" + Subject.encode(step.id()),
-                whole.permission());
+        Subject subject = subject(application, step);
         Diagnosis diagnosis = Diagnosis.of(history, nowMs, application, step);
         String text = diagnosis.cause() + " " + Words.lag(application.lag(), application.lagMs(), application.growth());
         Finding finding =
                 isStuck ? Finding.bad(subject, "operator.stuck", text) : Finding.slow(subject, "operator.slow", text);
         return Optional.of(finding.since(diagnosis.sinceMs()).withPatience(PATIENCE_MS));
+    }
+
+    /** Retries hide the failures of a service from the lag and from the count of exceptions. */
+    private static Optional<Finding> failingCalls(ApplicationState application) {
+        return application.steps().all().stream()
+                .filter(step -> application.load(step).calls().failureShare() >= MIN_FAILURE_SHARE
+                        || application.load(step).calls().now().retries() >= MIN_RETRIES)
+                .findFirst()
+                .map(step -> Finding.slow(
+                                subject(application, step),
+                                "operator.failing",
+                                Diagnosis.describe(application.load(step).calls()))
+                        .withPatience(PATIENCE_MS));
+    }
+
+    private static Subject subject(ApplicationState application, Step step) {
+        Subject whole = Subject.ofApplication(application.id());
+        return new Subject(
+                whole.name() + " › " + step.name(),
+                whole.link() + "?step=" + Subject.encode(step.id()),
+                whole.permission());
     }
 }

@@ -1,10 +1,14 @@
 package io.splashdam.console.streams;
 
+import io.splashdam.broker.console.InstanceReport.Calls;
 import io.splashdam.console.snapshot.ApplicationState;
+import io.splashdam.console.snapshot.CallLoad;
 import io.splashdam.console.snapshot.Step;
 import io.splashdam.console.watch.History;
 import io.splashdam.console.watch.Series.Metric;
 import io.splashdam.console.watch.Words;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -27,6 +31,9 @@ record Diagnosis(long sinceMs, String cause) {
         if (!load.stuck().isEmpty()) {
             return new Diagnosis(sinceMs, "The " + load.stuck() + ".");
         }
+        if (load.calls().makesCalls() && load.busyThreads() < ApplicationState.BOTTLENECK_THREADS) {
+            return new Diagnosis(Math.min(sinceMs, nowMs - load.calls().now().oldestMs()), describe(load.calls()));
+        }
         if (Double.isNaN(load.msPerRecord())) {
             return new Diagnosis(sinceMs, "It is busy without receiving records.");
         }
@@ -46,6 +53,32 @@ record Diagnosis(long sinceMs, String cause) {
         return new Diagnosis(
                 sinceMs,
                 "Processing takes " + time + ", which allows " + Words.number(load.rate()) + " records/s." + more);
+    }
+
+    /** Describes the service, and names the call for which records wait. */
+    static String describe(CallLoad load) {
+        Calls now = load.now();
+        List<String> sentences = new ArrayList<>();
+        if (Double.isFinite(load.responseMs())) {
+            sentences.add("Calls take " + Words.duration(load.responseMs()) + ".");
+        }
+        if (load.failureShare() > 0) {
+            sentences.add(Words.number(100 * load.failureShare()) + " % of the attempts fail.");
+        }
+        if (load.makesCalls()) {
+            sentences.add("Calls in flight: " + now.inFlight() + " of at most " + now.limit() + " (maxInFlight).");
+        }
+        if (now.retries() > 0) {
+            sentences.add("Waiting for a retry: " + Words.count(now.retries(), "record") + ".");
+        }
+        if (!now.oldest().isEmpty()) {
+            sentences.add("The oldest call has been open for " + Words.duration((double) now.oldestMs()) + ": "
+                    + now.oldest() + ".");
+        }
+        if (now.waiting() > 0) {
+            sentences.add("Waiting for calls: " + Words.count(now.waiting(), "record") + ".");
+        }
+        return String.join(" ", sentences);
     }
 
     private static long beginning(History.Points lagMs, long nowMs) {

@@ -3,6 +3,7 @@ package io.splashdam.console.streams;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.InstanceReport.Input;
 import io.splashdam.console.snapshot.ApplicationState;
+import io.splashdam.console.snapshot.CallLoad;
 import io.splashdam.console.snapshot.Step;
 import io.splashdam.console.watch.History;
 import io.splashdam.console.watch.Series.Metric;
@@ -35,6 +36,7 @@ record StepDetails(
         double rate,
         double msPerRecord,
         long errors,
+        CallLoad calls,
         Map<String, Long> dropped,
         List<String> stores,
         long streamTimeMs,
@@ -71,6 +73,7 @@ record StepDetails(
                 load.operators().stream()
                         .mapToLong(operator -> Math.max(0, operator.errors()))
                         .sum(),
+                load.calls(),
                 dropped,
                 step.stores(),
                 streamTimeMs,

@@ -107,7 +107,15 @@ final class SimulatedShop {
                 TOPOLOGY,
                 Map.of(
                         "charge",
-                        new InstanceReport.Operator(processed, (long) busyMs, 0, Map.of(), Map.of(), "", lateLoss)),
+                        new InstanceReport.Operator(
+                                processed,
+                                (long) busyMs,
+                                0,
+                                InstanceReport.Calls.NONE,
+                                Map.of(),
+                                Map.of(),
+                                "",
+                                lateLoss)),
                 List.of(new InstanceReport.Input("orders", 0, end - processed, lagMs)),
                 List.of());
         return new NodeReport(

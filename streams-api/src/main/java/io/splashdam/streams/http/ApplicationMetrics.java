@@ -1,6 +1,7 @@
 package io.splashdam.streams.http;
 
 import io.splashdam.broker.console.InstanceReport.AwaitedInput;
+import io.splashdam.broker.console.InstanceReport.Calls;
 import io.splashdam.broker.console.InstanceReport.Waiting;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricPage.Family;
@@ -92,6 +93,7 @@ final class ApplicationMetrics {
                         "splashdam_operator_errors_total",
                         "Exceptions of the operator that a handler has skipped, or that have stopped a thread.")
                 .add(totals.errors(), labels);
+        calls(totals.calls(), labels);
         long stuckSeconds = app.stuckFunctions().current().stream()
                 .filter(stuck -> stuck.operator().equals(name))
                 .mapToLong(Stuck::seconds)
@@ -101,6 +103,59 @@ final class ApplicationMetrics {
                         "splashdam_operator_stuck_seconds",
                         "Duration of a call that has not returned for 10 s or more, or 0.")
                 .add(stuckSeconds, labels);
+    }
+
+    private void calls(Calls calls, String[] labels) {
+        boolean isCall = calls.limit() > 0 || calls.attempts() > 0;
+        addIf(
+                isCall,
+                page.counter("splashdam_operator_call_attempts_total", "Attempts of mapAsync that have ended."),
+                calls.attempts(),
+                labels);
+        addIf(
+                isCall,
+                page.counter(
+                        "splashdam_operator_call_failures_total",
+                        "Those of these attempts that have failed or timed out, also if a retry has succeeded."),
+                calls.failures(),
+                labels);
+        addIf(
+                isCall,
+                page.counter("splashdam_operator_call_seconds_total", "Time that these attempts have taken."),
+                calls.attemptMs() / MS_PER_SECOND,
+                labels);
+        addIf(
+                isCall,
+                page.gauge("splashdam_operator_calls_in_flight", "Attempts that have not ended."),
+                calls.inFlight(),
+                labels);
+        addIf(
+                isCall,
+                page.gauge(
+                        "splashdam_operator_calls_waiting",
+                        "Records that wait for their call to start, or with their result for an earlier call."),
+                calls.waiting(),
+                labels);
+        addIf(
+                isCall,
+                page.gauge(
+                        "splashdam_operator_oldest_call_seconds",
+                        "For how long the oldest call has been open, with its retries, or 0."),
+                calls.oldestMs() / MS_PER_SECOND,
+                labels);
+        addIf(
+                isCall || calls.retries() > 0,
+                page.gauge(
+                        "splashdam_operator_retries_waiting",
+                        "Records that wait for their next attempt, in mapAsync or retry."),
+                calls.retries(),
+                labels);
+    }
+
+    private static void addIf(boolean isShown, Family family, double value, String[] labels) {
+        if (isShown) {
+            family.add(value, labels);
+        }
     }
 
     private void lags() {

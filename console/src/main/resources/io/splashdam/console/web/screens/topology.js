@@ -39,9 +39,10 @@ function Past({ application: { lag, lagMs, growth, finding }, points, changes, a
   </div>`
 }
 
-function Details({ application, isChosen, diagnosis, frames, inputs, stores, topic, ...step }) {
+function Details({ application, isChosen, diagnosis, calls, frames, inputs, stores, topic, ...step }) {
   const { hasBroker } = useSession()
-  const showsTime = diagnosis || step.msHistory.values.some(ms => ms >= 0.2) && !topic
+  const makesCalls = calls.now.limit > 0
+  const showsTime = !makesCalls && (diagnosis || step.msHistory.values.some(ms => ms >= 0.2) && !topic)
   const records = step.method === 'repartition' || !topic ? inputs[0]?.topic : topic
   return html`<aside class=${diagnosis && 'slow'}>
     ${isChosen && html`<button class="close" aria-label="Close" onClick=${() => setParams({ step: null })}>✕</button>`}
@@ -50,13 +51,19 @@ function Details({ application, isChosen, diagnosis, frames, inputs, stores, top
     ${diagnosis && html`<p class="why"><b>It has held up the application since ${second(diagnosis.sinceMs)}.</b> ${diagnosis.cause}</p>`}
     <h3>${showsTime ? `Time per record: ${duration(step.msPerRecord)}` : `Records: ${rate(step.rate)}`}</h3>
     <${Chart} points=${showsTime ? step.msHistory : step.rateHistory} format=${showsTime ? duration : rate} height=${52}/>
+    ${(makesCalls || calls.now.retries > 0) && html`<h3>Calls</h3>
+      <${Facts} of=${[Number.isFinite(calls.responseMs) && ['Response time', duration(calls.responseMs)],
+        makesCalls && ['In flight', `${number(calls.now.inFlight)} of ${number(calls.now.limit)}`],
+        makesCalls && ['Waiting records', number(calls.now.waiting)],
+        ['Waiting retries', number(calls.now.retries)]]}/>`}
     ${frames.length > 0 && html`<h3>Where the time goes</h3>
       <ul class="bars">${frames.map(({ frame, share }) => html`
         <li><span>${frame.replace('(', ' (')}</span><b>${percent(share)}</b><i style=${{ width: percent(share) }}></i></li>`)}
       </ul>`}
-    ${inputs.some(input => input.lagMs >= 500) && html`<${Backlog} inputs=${inputs} isWaiting=${diagnosis && step.msPerRecord >= 1}/>`}
+    ${inputs.some(input => input.lagMs >= 500) && html`<${Backlog} inputs=${inputs} isWaiting=${diagnosis && !makesCalls && step.msPerRecord >= 1}/>`}
     <h3>Since the start</h3>
     <${Facts} of=${[['Exceptions', number(step.errors)],
+      makesCalls && ['Failed attempts', `${number(calls.now.failures)} of ${number(calls.now.attempts)}`],
       ...Object.entries(step.dropped).map(([cause, total]) => [labelOf(cause), number(total)]),
       step.streamTimeMs >= 0 && ['Stream time', timestamp(step.streamTimeMs)]]}/>
     <div class="acts">

@@ -82,10 +82,54 @@ public record InstanceReport(
             long records,
             long busyMs,
             long errors,
+            Calls calls,
             Map<String, Long> dropped,
             Map<String, Integer> frames,
             String stuck,
             String lateLoss) {}
+
+    /**
+     * Describes the calls of {@code mapAsync}, and the records that wait in {@code retry}.
+     *
+     * @param attempts the attempts that have ended, including the {@code failures}
+     * @param attemptMs the time that these have taken
+     * @param limit the calls that may be in flight in all tasks, or 0 for another operator
+     * @param waiting the records that wait for their call to start, or with their result for an earlier call
+     * @param retries the records that wait for their next attempt
+     * @param oldest names the call that has been open for {@code oldestMs}, or is empty
+     */
+    public record Calls(
+            long attempts,
+            long failures,
+            long attemptMs,
+            long limit,
+            long inFlight,
+            long waiting,
+            long retries,
+            long oldestMs,
+            String oldest) {
+        /** Stands for an operator without calls and retries. */
+        public static final Calls NONE = new Calls(0, 0, 0, 0, 0, 0, 0, 0, "");
+
+        /** Returns the sums, and the older one of the open calls. */
+        public Calls plus(Calls other) {
+            return new Calls(
+                    attempts + other.attempts,
+                    failures + other.failures,
+                    attemptMs + other.attemptMs,
+                    limit + other.limit,
+                    inFlight + other.inFlight,
+                    waiting + other.waiting,
+                    retries + other.retries,
+                    Math.max(oldestMs, other.oldestMs),
+                    oldestMs >= other.oldestMs && !oldest.isEmpty() ? oldest : other.oldest);
+        }
+
+        /** Returns what remains when the task has been closed. */
+        public Calls counters() {
+            return new Calls(attempts, failures, attemptMs, 0, 0, 0, 0, 0, "");
+        }
+    }
 
     /** Holds the records of a partition that have not been processed, and for how long the first has been waiting. */
     public record Input(String topic, int partition, long lag, long lagMs) {}

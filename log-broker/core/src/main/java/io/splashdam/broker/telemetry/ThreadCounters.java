@@ -40,7 +40,16 @@ final class ThreadCounters {
         }
         Map<String, Operator> operators = new HashMap<>();
         records.forEach((node, count) -> operators.put(
-                node, new Operator(count, InstanceReport.UNKNOWN, InstanceReport.UNKNOWN, Map.of(), Map.of(), "", "")));
+                node,
+                new Operator(
+                        count,
+                        InstanceReport.UNKNOWN,
+                        InstanceReport.UNKNOWN,
+                        InstanceReport.Calls.NONE,
+                        Map.of(),
+                        Map.of(),
+                        "",
+                        "")));
         return new InstanceReport(
                 state.group(),
                 state.tag("process_id") + "/" + state.tag("thread_id"),

@@ -35,7 +35,17 @@ class PushedReportsTest {
                             List.of("store"),
                             "to",
                             "App.java:1")),
-                    Map.of("out", new Operator(4, 5, -1, Map.of("late", 6L), Map.of("frame", 7), "stuck", "late")),
+                    Map.of(
+                            "out",
+                            new Operator(
+                                    4,
+                                    5,
+                                    -1,
+                                    new InstanceReport.Calls(1, 2, 3, 4, 5, 6, 7, 8, "call"),
+                                    Map.of("late", 6L),
+                                    Map.of("frame", 7),
+                                    "stuck",
+                                    "late")),
                     List.of(new Input("topic", 8, 9, 10)),
                     List.of(new Task(
                             "0_0",
@@ -68,6 +78,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports3 879729629");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports3 1905031783");
     }
 }

@@ -115,6 +115,7 @@ public final class InstanceReporter {
                             sums.records(),
                             TimeUnit.NANOSECONDS.toMillis(sums.busyNs()),
                             sums.errors(),
+                            sums.calls(),
                             dropped.getOrDefault(name, Map.of()),
                             frames.getOrDefault(name, Map.of()),
                             stuck.getOrDefault(name, ""),

@@ -1,11 +1,9 @@
 package io.splashdam.streams.engine.async;
 
-import io.splashdam.streams.engine.operator.WaitingFormat;
-import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
+import io.splashdam.streams.engine.metrics.CallMeter;
 import io.splashdam.streams.engine.operator.DeferringOperator;
-
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
@@ -13,6 +11,8 @@ import io.splashdam.streams.engine.operator.OperatorFailureHandler;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskThread;
+import io.splashdam.streams.engine.operator.WaitingFormat;
+import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.errors.AsyncFailure;
@@ -48,21 +48,29 @@ public final class AsyncOperator implements DeferringOperator {
 
     private final WaitingRecords.Place place;
 
-/** The number of calls that a commit has to wait for. */
-private int unstorable;
+    /** The number of calls that a commit has to wait for. */
+    private int unstorable;
 
-// Insertion order is also deadline order, because all attempts have the same timeout.
+    /** The number of records that have not been forwarded. */
+    private int held;
+
+    private final CallMeter meter;
+
+    /** The calls in flight and those between two attempts, the oldest first. */
+    private final Set<Call> open = new LinkedHashSet<>();
+
+    // Insertion order is also deadline order, because all attempts have the same timeout.
     private final Set<Attempt> inFlight = new LinkedHashSet<>();
     private final Queue<Call> pausing = new PriorityQueue<>(Comparator.comparingLong(call -> call.retryMs));
     private final ByteSink sink = new ByteSink(64);
-    
 
     private AsyncOperator(
             OperatorContext context,
             AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper,
             Async config,
-            @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
-this.name = context.name();
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde) {
+        this.name = context.name();
         this.output = context.output();
 
         this.operatorFailureHandler = context.failureHandler();
@@ -74,6 +82,8 @@ this.name = context.name();
         this.completions = new CompletionQueue(thread);
         this.place = context.callPlace(keySerde, valueSerde, this::process);
         this.isBlocking = context.areCallsBlocking();
+        this.meter = context.callMeter();
+        meter.setLimit(config.maxInFlight());
     }
 
     /**
@@ -83,8 +93,11 @@ this.name = context.name();
      * @param valueSerde null if it is unknown; see {@link WaitingFormat}
      */
     public static OperatorFactory of(
-            AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper, Async config, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
-return new OperatorFactory() {
+            AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper,
+            Async config,
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde) {
+        return new OperatorFactory() {
             @Override
             public Operator create(OperatorContext context) {
                 return new AsyncOperator(context, mapper, config, keySerde, valueSerde);
@@ -103,7 +116,9 @@ return new OperatorFactory() {
         Call call = new Call(in, place);
         unstorable += call.entry.serialize() ? 0 : 1;
         call.at(order.add(call, identity(in, call)));
+        held++;
         begin();
+        measure();
         if (isBlocking) {
             while (!forwardReady()) {
                 thread.await(nextDueMs());
@@ -129,6 +144,8 @@ return new OperatorFactory() {
             return;
         }
         for (QueuedCall<Call> next = order.begin(); next != null; next = order.begin()) {
+            next.call().beganMs = thread.nowMs();
+            open.add(next.call());
             attempt(next.call());
         }
     }
@@ -158,9 +175,9 @@ return new OperatorFactory() {
 
     @Override
     public boolean forwardReady() {
-if (isFrozen()) {
-return false;
-}
+        if (isFrozen()) {
+            return false;
+        }
         completions.open();
         for (Attempt completed = completions.poll(); completed != null; completed = completions.poll()) {
             onCompleted(completed);
@@ -177,7 +194,16 @@ return false;
             hasForwarded = true;
         }
         begin();
+        measure();
         return hasForwarded;
+    }
+
+    private void measure() {
+        meter.setCalls(
+                inFlight.size(),
+                held - open.size(),
+                open.isEmpty() ? null : open.iterator().next());
+        meter.setRetries(pausing.size());
     }
 
     private boolean isFrozen() {
@@ -206,6 +232,7 @@ return false;
     private void ended(Attempt attempt) {
         Call call = attempt.call;
         Throwable failure = attempt.failure();
+        meter.onAttemptEnded(thread.nowMs() - (attempt.deadlineMs - config.timeoutMs()), failure != null);
         if (failure instanceof Error error) {
             throw error;
         }
@@ -219,6 +246,7 @@ return false;
             call.failure = finalFailure(failure, call.attempts);
         }
         call.result = attempt.result();
+        open.remove(call);
         order.finish(call.place());
     }
 
@@ -234,10 +262,11 @@ return false;
 
     private void finish(Call call) {
         unstorable -= call.entry.serialize() ? 0 : 1;
-call.entry.complete(() -> forward(call));
-}
+        call.entry.complete(() -> forward(call));
+    }
 
     private void forward(Call call) {
+        held--;
         if (call.failure == null) {
             output.forward(call.output());
         } else {
@@ -259,9 +288,9 @@ call.entry.complete(() -> forward(call));
 
     @Override
     public long nextDueMs() {
-if (isFrozen()) {
-return Long.MAX_VALUE;
-}
+        if (isFrozen()) {
+            return Long.MAX_VALUE;
+        }
         Iterator<Attempt> oldest = inFlight.iterator();
         long timeoutMs = oldest.hasNext() ? oldest.next().deadlineMs : Long.MAX_VALUE;
         Call pause = pausing.peek();

@@ -1,13 +1,13 @@
 package io.splashdam.streams.engine.async;
 
-import io.splashdam.streams.engine.operator.WaitingRecords;
-import java.util.Objects;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
+import io.splashdam.streams.engine.metrics.CallMeter;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.kstream.AsyncCall;
+import java.util.Objects;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by the task's thread.
  */
-final class Call {
+final class Call implements CallMeter.OpenCall {
     final @Nullable Object key;
     final @Nullable Object value;
-    
+
     private final Row row;
 
     private @Nullable QueuedCall<Call> place;
@@ -30,6 +30,7 @@ final class Call {
     Attempt attempt;
 
     long retryMs;
+    long beganMs;
     int attempts;
 
     @Nullable
@@ -39,18 +40,18 @@ final class Call {
     RuntimeException failure;
 
     /** Copies a row, and adds it to the waiting records. */
-Call(Row in, WaitingRecords.Place among) {
-Origin origin = in.origin();
+    Call(Row in, WaitingRecords.Place among) {
+        Origin origin = in.origin();
         this.key = in.key().get();
         this.value = in.value().get();
-        
+
         this.row = new Row(
                 in.key().copy(),
                 Field.of(value),
                 in.timestampMs(),
                 in.headers(),
                 origin == null ? null : origin.copy());
-this.entry = among.add(row);
+        this.entry = among.add(row);
     }
 
     void at(QueuedCall<Call> in) {
@@ -72,10 +73,23 @@ this.entry = among.add(row);
                 origin == null ? -1 : origin.partition().partition(),
                 // Several records that a table has held may have the same position, which therefore identifies none.
                 origin == null || !origin.hasRecord() ? Origin.NO_OFFSET : origin.offset(),
- Objects.requireNonNullElse(origin == null ? null : origin.id(), ""),
+                Objects.requireNonNullElse(origin == null ? null : origin.id(), ""),
                 row.timestampMs(),
                 new RecordHeaders(row.headers()),
                 attempts);
+    }
+
+    @Override
+    public long beganMs() {
+        return beganMs;
+    }
+
+    /** Keys and values may be confidential. */
+    @Override
+    public String describe() {
+        Origin origin = row.origin();
+        String id = origin == null ? null : origin.id();
+        return (id != null ? id : "a record with the timestamp " + row.timestampMs()) + ", attempt " + attempts;
     }
 
     /** Returns the record as it has arrived. */
@@ -86,5 +100,5 @@ this.entry = among.add(row);
     /** Returns the record with the result of the call. */
     Row output() {
         return row.withValue(result);
-}
+    }
 }

@@ -198,7 +198,7 @@ final class ExchangeCheck {
     /** Returns what a change that is not refused can do to results, or an empty text. */
     private String risk() {
         if (before == Exchange.PACKED && exchange == Exchange.TOPIC) {
-            return "makes the offsets of repartitioned records go back, so recordMetadata() and AsyncCall.id() can repeat earlier values";
+            return "makes the offsets of repartitioned records go back, so recordMetadata() can repeat earlier values";
         }
         return before == Exchange.LOCAL ? effectOnJoins() : "";
     }

@@ -1,13 +1,13 @@
 package io.splashdam.streams.engine.delay;
 
-import io.splashdam.streams.engine.operator.Origin;
-import io.splashdam.streams.engine.operator.RecordIds;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Punctuations;
+import io.splashdam.streams.engine.operator.RecordIds;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StoredRow;
 import io.splashdam.streams.engine.operator.TaskThread;
@@ -100,6 +100,17 @@ final class HeldRecords {
             }
         }
         return times.oldestMs();
+    }
+
+    /** Counts the stored records by reading all of them. */
+    long count() {
+        long count = 0;
+        try (StateCursor cursor = store.range(rest, MARK)) {
+            while (cursor.next()) {
+                count++;
+            }
+        }
+        return count;
     }
 
     /** Returns true if no stored record is due at the given time. */

@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.delay;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.delay.Attempts.Position;
-
+import io.splashdam.streams.engine.metrics.CallMeter;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -43,7 +43,8 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     private final @Nullable OperatorFailureHandler taskHandler;
     private final HeldRecords held;
     private final RetryPolicy plan;
-    
+    private final CallMeter meter;
+    private long retries;
 
     /**
      * Defines which failures are retried, how often and when.
@@ -68,6 +69,8 @@ public final class Retrying implements Operator, OperatorFailureHandler {
         this.taskHandler = context.failureHandler();
         this.held = new HeldRecords(context, store, keySerde, valueSerde, this::tryAgain);
         this.plan = plan;
+        this.meter = context.callMeter();
+        addRetries(held.count());
 
         output.setFailureHandler(this);
         if (plan.hasDeadLetters()) {
@@ -94,11 +97,17 @@ public final class Retrying implements Operator, OperatorFailureHandler {
         } else if (attempt <= plan.pausesMs().size() && plan.isRetried().test(cause)) {
             long dueMs = taskProgress.wallClockMs() + plan.pausesMs().get(attempt - 1);
             held.hold(dueMs, in.withHeaders(Attempts.next(in.headers(), name, Position.of(in), cause)));
+            addRetries(1);
         } else if (plan.hasDeadLetters()) {
             writeDeadLetter(operator, in, cause);
         } else {
             giveUp(operator, in, cause);
         }
+    }
+
+    private void addRetries(long count) {
+        retries += count;
+        meter.setRetries(retries);
     }
 
     private void giveUp(String operator, Row in, Exception cause) {
@@ -133,6 +142,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
 
     /** Forwards a record again, with the position that it had when it first arrived. */
     private void tryAgain(Row due) {
+        addRetries(-1);
         Position first = Attempts.origin(due.headers());
         Origin held = due.origin();
         output.forward(

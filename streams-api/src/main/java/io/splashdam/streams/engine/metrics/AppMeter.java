@@ -1,11 +1,13 @@
 package io.splashdam.streams.engine.metrics;
 
+import io.splashdam.broker.console.InstanceReport.Calls;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.UnaryOperator;
 
 /**
  * Sums up the meters of the tasks of an instance. The sums include tasks that have been closed, so that they never
@@ -21,12 +23,13 @@ public final class AppMeter {
     private final LongAdder commitNs = new LongAdder();
 
     /** Holds the sums of one operator. */
-    public record Totals(long records, long busyNs, long errors) {
+    public record Totals(long records, long busyNs, long errors, Calls calls) {
         /** The sums of an operator that has done nothing. */
-        public static final Totals NONE = new Totals(0, 0, 0);
+        public static final Totals NONE = new Totals(0, 0, 0, Calls.NONE);
 
         Totals plus(Totals other) {
-            return new Totals(records + other.records, busyNs + other.busyNs, errors + other.errors);
+            return new Totals(
+                    records + other.records, busyNs + other.busyNs, errors + other.errors, calls.plus(other.calls));
         }
     }
 
@@ -38,13 +41,13 @@ public final class AppMeter {
     /** Called when a task has been closed. */
     public synchronized void remove(TaskMeter task) {
         if (tasks.remove(task)) {
-            addTo(ofClosedTasks, task);
+            addTo(ofClosedTasks, task, Calls::counters);
         }
     }
 
     /** Counts an exception of an operator that has stopped a thread. */
     public synchronized void onFailure(String operator) {
-        ofClosedTasks.merge(operator, new Totals(0, 0, 1), Totals::plus);
+        ofClosedTasks.merge(operator, new Totals(0, 0, 1, Calls.NONE), Totals::plus);
     }
 
     /** Counts a successful commit with the time from its beginning. */
@@ -76,13 +79,16 @@ public final class AppMeter {
     /** Returns the sums by the names of the operators. */
     public synchronized Map<String, Totals> totals() {
         Map<String, Totals> all = new HashMap<>(ofClosedTasks);
-        tasks.forEach(task -> addTo(all, task));
+        tasks.forEach(task -> addTo(all, task, calls -> calls));
         return all;
     }
 
-    private static void addTo(Map<String, Totals> sums, TaskMeter task) {
+    private static void addTo(Map<String, Totals> sums, TaskMeter task, UnaryOperator<Calls> kept) {
         for (OperatorMeter each : task.operators()) {
-            sums.merge(each.name, new Totals(each.records, each.busyNs, each.errors), Totals::plus);
+            sums.merge(
+                    each.name,
+                    new Totals(each.records, each.busyNs, each.errors, kept.apply(each.calls())),
+                    Totals::plus);
         }
     }
 

@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.metrics;
 
+import io.splashdam.broker.console.InstanceReport.Calls;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the work of one operator in one task, and tells the task's meter while it runs.
@@ -12,6 +14,9 @@ public final class OperatorMeter {
     final String name;
     long records;
     long errors;
+
+    /** Null unless the operator makes calls or retries records. */
+    private volatile @Nullable CallMeter calls;
 
     /** Written by the thread that takes the samples. */
     volatile long busyNs;
@@ -60,6 +65,18 @@ public final class OperatorMeter {
             work.run();
             return true;
         });
+    }
+
+    /** Creates the meter for the calls or retries of the operator. */
+    public CallMeter addCalls() {
+        CallMeter added = new CallMeter();
+        calls = added;
+        return added;
+    }
+
+    Calls calls() {
+        CallMeter meter = calls;
+        return meter == null ? Calls.NONE : meter.read();
     }
 
     /** Counts an exception after which a handler has let the task continue. */

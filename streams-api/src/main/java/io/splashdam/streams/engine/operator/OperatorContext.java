@@ -1,14 +1,14 @@
 package io.splashdam.streams.engine.operator;
 
-import java.util.function.Consumer;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.StreamsMetrics;
+import io.splashdam.streams.engine.metrics.CallMeter;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.time.EventClock;
-import io.splashdam.streams.engine.time.Sequencer;
 import java.io.File;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.Serde;
@@ -78,6 +78,9 @@ public interface OperatorContext {
 
     /** Returns the counters of the records that this operator drops. */
     Drops drops();
+
+    /** Creates the meter for the asynchronous calls or the retries of this operator. */
+    CallMeter callMeter();
 
     /** Returns the scheduled punctuations of the task. */
     Punctuations punctuations();

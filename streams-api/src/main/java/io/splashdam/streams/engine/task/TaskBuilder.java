@@ -1,10 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import java.util.function.Consumer;
-import java.util.Objects;
-import io.splashdam.streams.engine.operator.WaitingRecords;
-import io.splashdam.streams.engine.topology.CallStore;
-import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
@@ -12,6 +7,7 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.metrics.AppMetrics;
+import io.splashdam.streams.engine.metrics.CallMeter;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Drops;
@@ -23,9 +19,11 @@ import io.splashdam.streams.engine.operator.OperatorFailureHandler;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.PassThrough;
 import io.splashdam.streams.engine.operator.Punctuations;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowTopicExtractor;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.TaskThread;
+import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.QuerySettings;
@@ -36,6 +34,7 @@ import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -52,7 +51,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -81,9 +82,8 @@ public final class TaskBuilder {
     private final CallStages stages;
     private final CallPaths callPaths;
 
-/** Null if the topology has no asynchronous call. */
-private final @Nullable WaitingPlaces places;
-
+    /** Null if the topology has no asynchronous call. */
+    private final @Nullable WaitingPlaces places;
 
     /**
      * Holds the environment of a task.
@@ -148,7 +148,7 @@ private final @Nullable WaitingPlaces places;
         this.order = environment.order().plan();
         this.stages = order.stages(part.id());
         this.callPaths = new CallPaths(topology);
-this.places = CallStore.count(topology) == 0 ? null : new WaitingPlaces(topology, part, partition, environment);
+        this.places = CallStore.count(topology) == 0 ? null : new WaitingPlaces(topology, part, partition, environment);
     }
 
     /**
@@ -209,7 +209,9 @@ this.places = CallStore.count(topology) == 0 ? null : new WaitingPlaces(topology
             }
         }
         Task task = new Task(
-                new TaskId(part.id(), partition), new TaskPosition(partition, CallStore.generations(topology)), sources,
+                new TaskId(part.id(), partition),
+                new TaskPosition(partition, CallStore.generations(topology)),
+                sources,
                 this::sourceLike,
                 // Records that go through repartition topics belong to a later commit, so that one stage is enough.
                 environment.localPartitions() == null ? Map.of() : FlushStages.of(topology),
@@ -255,8 +257,9 @@ this.places = CallStore.count(topology) == 0 ? null : new WaitingPlaces(topology
     private void join(TopologyNode topologyNode, Operator operator) {
         operators.put(topologyNode.name(), operator);
         if (operator instanceof DeferringOperator || stages.of(topologyNode.name()) > 0) {
-            (operator instanceof DeferringOperator ? List.of(topologyNode.name()) : topologyNode.parents()).forEach(delayedStores::addHolding);
-}
+            (operator instanceof DeferringOperator ? List.of(topologyNode.name()) : topologyNode.parents())
+                    .forEach(delayedStores::addHolding);
+        }
         boolean isGuarded = topologyNode instanceof ProcessorNode processor
                 && processor.operator() instanceof OperatorFactory factory
                 && factory.runsUserCode();
@@ -524,6 +527,11 @@ this.places = CallStore.count(topology) == 0 ? null : new WaitingPlaces(topology
         @Override
         public Drops drops() {
             return TaskBuilder.this.drops(node.name());
+        }
+
+        @Override
+        public CallMeter callMeter() {
+            return meter.of(node.name()).addCalls();
         }
 
         @Override
