@@ -14,7 +14,6 @@ import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -195,7 +194,8 @@ public record TaskPlan(
 
     /**
      * Refuses merged streams with different numbers of partitions before a store of the DSL. Two tasks would each have a part
-     * of a key's records. Kafka Streams checks only joins.
+     * of a key's records. Kafka Streams checks only joins. Patterns are left out, because a new
+     * topic of theirs would stop a running application.
      *
      * @throws StartFailure if there are any
      */
@@ -211,8 +211,8 @@ public record TaskPlan(
                         && !Collections.disjoint(user.stores(), part.storesByKey())) {
                     Map<Integer, String> topics = new TreeMap<>();
                     upstream.inTask(List.of(node))
-                            .flatMap(each -> each instanceof SourceNode source
-                                    ? source.topics().stream().max(Comparator.comparingInt(count)).stream()
+                            .flatMap(each -> each instanceof SourceNode source && source.pattern() == null
+                                    ? source.topics().stream()
                                     : Stream.empty())
                             .forEach(topic ->
                                     topics.put(count.applyAsInt(topic), topic + " with " + count.applyAsInt(topic)));
@@ -221,8 +221,8 @@ public record TaskPlan(
                                 StartFailure.Kind.INVALID_TOPOLOGY,
                                 "Operator " + topology.nodeLabel(node.name()) + " gets the records of topic "
                                         + String.join(" and topic ", topics.values())
-                                        + " partitions, so several tasks would have state for the same key. Put repartition() behind"
-                                        + " the merge, give the topics the same number of partitions, or set processing.order=arrival");
+                                        + " partitions, so several tasks would have state for the same key. Put repartition() before"
+                                        + " that operator, give the topics the same number of partitions, or set processing.order=arrival");
                     }
                 }
             }
