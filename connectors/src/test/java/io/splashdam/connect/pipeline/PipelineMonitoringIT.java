@@ -20,8 +20,11 @@ import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.http.StateServer;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serdes;
@@ -61,8 +65,17 @@ class PipelineMonitoringIT {
         String ofBroker = get(console, "/metrics").body();
         Path input = Files.writeString(temp.resolve("input"), "a\nb\nnone\na\n");
         StreamsBuilder builder = new StreamsBuilder();
-        builder.stream(Sources.of("lines", FileTail.of(input).once()), Consumed.with(Serdes.String(), Serdes.String()))
-                .groupBy((key, line) -> line.equals("none") ? null : line)
+        KStream<String, String> lines = builder.stream(
+                Sources.of("lines", FileTail.of(input).once()),
+                Consumed.with(Serdes.String(), Serdes.String())
+                        .withTimestampExtractor(
+                                (record, previous) -> record.value().equals("b") ? 1_000 : 0));
+        lines.mapAsync((key, line, call) -> CompletableFuture.completedFuture(line))
+                .groupBy((key, line) -> "all", Grouped.with(Serdes.String(), Serdes.String()))
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(1)))
+                .withLateRecords(late -> late.foreach((key, line) -> {}))
+                .count();
+        lines.groupBy((key, line) -> line.equals("none") ? null : line)
                 .count(Materialized.as("counts"))
                 .toStream()
                 .mapValues(count -> count.toString())
