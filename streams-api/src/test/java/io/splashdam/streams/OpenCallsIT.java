@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Calls that are open at a commit are stored with it, and their ids name one record each. */
@@ -185,6 +186,36 @@ class OpenCallsIT {
         slowAnswer.complete("slow!");
         catchUp(app);
         assertThat(rig.lines.values("out")).containsExactly("fast!", "slow!");
+    }
+
+    /** The first changelog record would be too large. The deletion of the second one could overtake its result. */
+    @ParameterizedTest
+    @CsvSource({"600000, exactly_once_v2", "1, at_least_once"})
+    void commitWaitsForACallThatItCannotStoreSafely(int keyBytes, String guarantee) throws Exception {
+        rig.lines.writeByKey("in", "k".repeat(keyBytes), "slow");
+        KafkaStreams app = rig.start(Mode.EMBEDDED, this::perKey, "processing.guarantee", guarantee);
+        eventually(() -> assertThat(asked).hasSize(1));
+        assertThat(app.awaitCaughtUp(Duration.ofMillis(200))).isFalse();
+        assertThat(Embedded.on(rig.splashdam).latestCommittedOffsets("app").values())
+                .allMatch(offset -> offset == 0);
+        slowAnswer.complete("slow!");
+        catchUp(app);
+        assertThat(rig.lines.values("out")).containsExactly("slow!");
+    }
+
+    @Test
+    void aggregateGetsNoIdFromARepartitionTopic() throws Exception {
+        rig.lines.writeByKey("in", "a", "v");
+        catchUp(rig.start(
+                Mode.MEMBER,
+                builder -> builder.<String, String>stream("in")
+                        .groupByKey()
+                        .reduce(String::concat)
+                        .toStream()
+                        .repartition()
+                        .mapAsync((key, value, call) -> CompletableFuture.completedFuture("" + call.hasId()))
+                        .to("out")));
+        assertThat(rig.lines.values("out")).containsExactly("false");
     }
 
     @Test

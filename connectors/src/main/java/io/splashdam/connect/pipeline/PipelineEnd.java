@@ -11,6 +11,10 @@ import io.splashdam.streams.engine.runtime.LogClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PipelineEnd implements AutoCloseable {
     private static final Duration STEP_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(10);
 
     /** How long the elected instance waits for the others to leave. */
     private static final Duration OTHERS_TIMEOUT = Duration.ofSeconds(60);
@@ -45,6 +50,7 @@ public final class PipelineEnd implements AutoCloseable {
     private boolean isExhausted;
     private int drained;
     private @Nullable EndOffsetCheck endsBeforeDrain;
+    private @Nullable FutureTask<Boolean> catchingUp;
     private int closed;
     private @Nullable EndOfInput closing;
     private @Nullable Election election;
@@ -121,7 +127,27 @@ public final class PipelineEnd implements AutoCloseable {
         if (app == null) {
             return connectors.isWritten(stages.get(index).sink());
         }
-        return (index > 0 && stages.get(index - 1).app() == app) || new CatchUp(app.internals()).await(STEP_TIMEOUT);
+        return (index > 0 && stages.get(index - 1).app() == app) || awaitCaughtUp(app);
+    }
+
+    /** The wait outlasts a step. On live input, each new wait would find other records and open calls. */
+    private boolean awaitCaughtUp(KafkaStreams app) throws InterruptedException {
+        FutureTask<Boolean> wait = catchingUp;
+        if (wait == null) {
+            wait = new FutureTask<>(() -> new CatchUp(app.internals()).await(CATCH_UP_TIMEOUT));
+            Thread thread = new Thread(wait, parts.id() + "-catch-up");
+            thread.setDaemon(true);
+            thread.start();
+        }
+        catchingUp = null;
+        try {
+            return wait.get(STEP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            catchingUp = wait;
+            return false;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+        }
     }
 
     /** Returns the end offsets of the topics between the stages. Live input from outside does not delay the end. */

@@ -181,7 +181,8 @@ public final class ChangeCheck {
                     StartFailure.Kind.CHANGED_STATE,
                     "Application " + applicationId
                             + " has stored records that wait for mapAsync, and its topology or exchange has"
-                            + " changed. Run the previous version until these calls have ended, and close it. To process the input"
+                            + " changed. Run the previous version until these calls have ended, and close it. If a call always fails,"
+                            + " change its function there, or set processing.exception.handler. To process the input"
                             + " again with empty state, use splashdam reset");
         }
         if (exchange.isRefused()

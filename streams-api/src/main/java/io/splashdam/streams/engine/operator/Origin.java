@@ -114,8 +114,13 @@ public final class Origin {
     }
 
     /** Gives the record that has just been read its id. {@code topicId} is empty if it is unknown. */
-    public void identify(String topicId, @Nullable String carried) {
-        id = carried != null || offset() == NO_OFFSET ? carried : RecordIds.of(partition, readOffset, row, topicId);
+    public void identify(String topicId) {
+        id = RecordIds.of(partition, readOffset, topicId);
+    }
+
+    /** Gives a repartitioned record the id that its writer has sent. Its own offset would name another record after a reset. */
+    public void setId(@Nullable String carried) {
+        id = carried;
     }
 
     /** Returns true if the record is known. Operators that hold rows keep only their positions. */

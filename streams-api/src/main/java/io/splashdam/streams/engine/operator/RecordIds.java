@@ -24,9 +24,8 @@ public final class RecordIds {
 
     private RecordIds() {}
 
-    /** @param row the index in a block, or -1 */
-    static String of(TopicPartition partition, long offset, int row, String topicId) {
-        return partition + "-" + offset + (row < 0 ? "" : "r" + row) + (topicId.isEmpty() ? "" : "-" + topicId);
+    static String of(TopicPartition partition, long offset, String topicId) {
+        return partition + "-" + offset + (topicId.isEmpty() ? "" : "-" + topicId);
     }
 
     /** Returns the id of the result with this index among those that one row has caused on an edge. */

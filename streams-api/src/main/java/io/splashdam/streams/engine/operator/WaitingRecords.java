@@ -33,6 +33,9 @@ public final class WaitingRecords {
     /** The queue of calls that need no order. They have passed all other queues. */
     private static final int NO_QUEUE = Integer.MAX_VALUE;
 
+    /** An entry has its source record too, and must fit into a record of the changelog. */
+    private static final int MAX_ENTRY_BYTES = 256 << 10;
+
     private final Sequencer sequencer = new Sequencer();
     private final Map<String, Place> places = new HashMap<>();
     private final Set<Entry> entries = new LinkedHashSet<>();
@@ -41,6 +44,7 @@ public final class WaitingRecords {
     private final List<RawStore> stores = new ArrayList<>();
 
     private final List<Runnable> deletions = new ArrayList<>();
+    private final boolean isTransactional;
     private int entriesInQueues;
     private boolean isRestored;
     private boolean isDraining;
@@ -53,6 +57,13 @@ public final class WaitingRecords {
     public record Summary(long generation, int layout, boolean isOrdered) {}
 
     private @Nullable Summary summary;
+
+    /**
+     * @param isTransactional false if no record may be stored. Its deletion could reach the log without its result
+     */
+    public WaitingRecords(boolean isTransactional) {
+        this.isTransactional = isTransactional;
+    }
 
     public Sequencer sequencer() {
         return sequencer;
@@ -128,7 +139,9 @@ public final class WaitingRecords {
         public boolean serialize() {
             if (!isSerialized) {
                 isSerialized = true;
-                bytes = !place.isStorable || stores.isEmpty() ? null : place.format.write(row);
+                byte[] written =
+                        isTransactional && place.isStorable && !stores.isEmpty() ? place.format.write(row) : null;
+                bytes = written != null && written.length <= MAX_ENTRY_BYTES ? written : null;
             }
             return bytes != null;
         }
@@ -278,12 +291,15 @@ public final class WaitingRecords {
 
     /** Says why a commit waits, and what to do. */
     public String obstacle() {
+        if (!isTransactional) {
+            return "open calls are stored only with exactly_once_v2";
+        }
         return sequencer.waiting() > entriesInQueues
                 ? "the time of a later operator waits behind a call"
                 : entries.stream()
                         .filter(entry -> !entry.serialize())
                         .findFirst()
-                        .map(entry -> "a record at " + entry.place.id + " cannot be stored")
+                        .map(entry -> "a record at " + entry.place.id + " is too large or has no serde")
                         .orElse("");
     }
 

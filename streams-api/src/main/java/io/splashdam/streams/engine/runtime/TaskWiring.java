@@ -145,11 +145,12 @@ final class TaskWiring {
 
     /** Tasks that exchange records in memory share their waiting records. */
     private WaitingRecords waiting(SubTopology part) {
+        boolean isTransactional = config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE;
         return taskPlan.groups().stream()
                 .filter(group -> group.stream().anyMatch(each -> each.id() == part.id()) && isExchanging(group))
                 .findFirst()
-                .map(group -> waiting.computeIfAbsent(group, any -> new WaitingRecords()))
-                .orElseGet(WaitingRecords::new);
+                .map(group -> waiting.computeIfAbsent(group, any -> new WaitingRecords(isTransactional)))
+                .orElseGet(() -> new WaitingRecords(isTransactional));
     }
 
     private boolean isExchanging(List<SubTopology> group) {

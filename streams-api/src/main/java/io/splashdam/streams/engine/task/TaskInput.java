@@ -167,7 +167,11 @@ public final class TaskInput {
                 PositionHeader.remove(batch.headers(index)),
                 origin.moveTo(partition, read, readOffset));
         if (topicId != null) {
-            origin.identify(topicId, areIdsCarried ? RecordIds.find(raw.headers()) : null);
+            if (areIdsCarried) {
+                origin.setId(RecordIds.find(raw.headers()));
+            } else {
+                origin.identify(topicId);
+            }
             raw.setHeaders(RecordIds.without(raw.headers()));
         }
         Row row;

@@ -29,6 +29,6 @@ public record TaskOrder(OrderPlan plan, WaitingRecords waiting, LongPredicate is
 
     /** Returns the order of a task that takes its records as they come. */
     public static TaskOrder none() {
-        return new TaskOrder(OrderPlan.ARRIVAL, new WaitingRecords(), any -> false, false);
+        return new TaskOrder(OrderPlan.ARRIVAL, new WaitingRecords(false), any -> false, false);
     }
 }
