@@ -26,6 +26,7 @@ public final class GroupClock {
     private final List<TimedTask> upstreamFirst;
     private final List<PartitionClock> inputs;
     private final boolean mayWait;
+    private final boolean stampsReleases;
     private final Runnable drainExchanges;
     private final List<CombinedWatermark> beforeExchanges = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
@@ -62,6 +63,8 @@ public final class GroupClock {
                             task,
                             task.clock().of(sink.name()))));
         });
+        this.stampsReleases = !outputs.isEmpty()
+                && upstreamFirst.stream().anyMatch(task -> task.clock().releasesAwaited());
     }
 
     /**
@@ -136,7 +139,16 @@ public final class GroupClock {
         return advance(upToMs);
     }
 
+    /**
+     * A record that was held since the last advance may be released in this one. Its stamp must already have that hold,
+     * because the reader of a user's topic does not get the watermark.
+     */
     private boolean advance(long upToMs) {
+        boolean hasForwarded = stampsReleases && upToMs >= 0 && advanceTasks(WatermarkInput.NONE);
+        return advanceTasks(upToMs) || hasForwarded;
+    }
+
+    private boolean advanceTasks(long upToMs) {
         for (int i = 0; i < beforeExchanges.size(); i++) {
             beforeExchanges.get(i).update();
         }

@@ -139,6 +139,11 @@ public final class TaskClock {
         return clocks.containsKey(node) && of(node).isStopped();
     }
 
+    /** Returns true if the watermark may release records that a later node waits for. */
+    boolean releasesAwaited() {
+        return usesWatermarks && upstreamFirst.stream().anyMatch(step -> step.isAwaited && step.hasTime);
+    }
+
     /** Returns true if time advances with watermarks, and false if it advances with the timestamps of the records. */
     public boolean usesWatermarks() {
         return usesWatermarks;

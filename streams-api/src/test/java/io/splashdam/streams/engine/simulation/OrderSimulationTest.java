@@ -22,9 +22,13 @@ class OrderSimulationTest {
         run(Long.getLong("simulation.seed", 1), Integer.getInteger("simulation.seeds", SEEDS));
     }
 
-    /** These found overlapping joins with different numbers of partitions, and records that overtook a watermark. */
+    /** These found overlapping joins with different numbers of partitions, and records that overtook a watermark or a hold. */
     @ParameterizedTest
-    @ValueSource(longs = {1_000_627, 1_015_168, 1_871, 3_354, 3_935})
+    @ValueSource(
+            longs = {
+                1_000_627, 1_015_168, 1_871, 3_354, 3_935, 1_001_168, 1_001_415, 1_001_492, 1_001_831, 1_001_957,
+                1_004_110, 1_004_474
+            })
     void seedThatHasFailedInTheSoak(long seed) {
         run(seed, 1);
     }
