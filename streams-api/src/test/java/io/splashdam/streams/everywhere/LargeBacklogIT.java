@@ -75,7 +75,8 @@ class LargeBacklogIT {
             long beginNs = System.nanoTime();
             Process fast = start("fast", bootstrap, FAST_NS);
             Process slow = start("slow", bootstrap, SLOW_NS);
-            await().atMost(PROGRESS_TIMEOUT)
+            // On two cores, the slow instance gets a quarter of one while the other instance and the compilers run.
+            await().atMost(PROGRESS_TIMEOUT.multipliedBy(5))
                     .untilAsserted(
                             () -> assertThat(temp.resolve("slow.log")).content().contains(UNDER_WAY));
 
