@@ -94,13 +94,23 @@ class MalformedFrameIT {
         assertTakesLittleTime("topics with settings of one name", topicsWithSettings(400));
     }
 
+    /**
+     * Compares with a frame of the maximum size whose collections are too small for collisions to matter. The speed of a
+     * shared machine changes from second to second, so both are measured again before the check fails.
+     */
     private static void assertTakesLittleTime(String what, ByteBuf frame) {
-        decode(frame.duplicate());
+        ByteBuf harmless = topicsWithSettings(16);
+        double ratio = Double.MAX_VALUE;
+        for (int attempt = 0; attempt < 4 && ratio >= 2; attempt++) {
+            ratio = (double) cpuNs(frame) / cpuNs(harmless);
+        }
+        assertThat(ratio).as("CPU time for %s, relative to a harmless request", what).isLessThan(2);
+    }
+
+    private static long cpuNs(ByteBuf frame) {
         long beforeNs = THREADS.getCurrentThreadCpuTime();
-        assertThat(decode(frame.duplicate())).as(what).isInstanceOf(DecodedRequest.Request.class);
-        long ms = (THREADS.getCurrentThreadCpuTime() - beforeNs) / 1_000_000;
-        System.out.println("decoding " + frame.readableBytes() + " bytes, " + what + ": " + ms + " ms of CPU");
-        assertThat(ms).as("ms of CPU for " + what).isLessThan(2_000);
+        assertThat(decode(frame.duplicate())).isInstanceOf(DecodedRequest.Request.class);
+        return THREADS.getCurrentThreadCpuTime() - beforeNs;
     }
 
     private static ByteBuf topicsWithSettings(int settings) {
@@ -113,7 +123,7 @@ class MalformedFrameIT {
                 .writeInt(topics);
         for (int topic = 0; topic < topics; topic++) {
             frame.writeShort(4)
-                    .writeBytes("%04d".formatted(topic).getBytes(StandardCharsets.UTF_8))
+                    .writeBytes(Integer.toString(36 * 36 * 36 + topic, 36).getBytes(StandardCharsets.UTF_8))
                     .writeInt(1)
                     .writeShort(1)
                     .writeInt(0)
