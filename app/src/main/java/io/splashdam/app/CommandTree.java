@@ -1,5 +1,6 @@
 package io.splashdam.app;
 
+import io.splashdam.app.letters.DeadLettersCommand;
 import io.splashdam.app.acls.AclsCommand;
 import io.splashdam.app.apply.ApplyCommand;
 import io.splashdam.app.backup.BackupCommand;
@@ -82,6 +83,7 @@ final class CommandTree {
         commands.put("broker", BrokerCommand::new);
         commands.put("run", RunCommand::new);
         commands.put("reset", ResetCommand::new);
+        commands.put("dead-letters", DeadLettersCommand::new);
         commands.put("connect", ConnectCommand::new);
         commands.put("connectors", ConnectorsCommand::new);
         commands.put("cluster", ClusterCommand::new);

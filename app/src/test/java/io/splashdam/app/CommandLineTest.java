@@ -36,6 +36,7 @@ class CommandLineTest {
                 "restore-log",
                 "rebuild-quorum",
                 "reset",
+                "dead-letters",
                 "connect",
                 "connectors",
                 "dump-log"
@@ -67,6 +68,8 @@ class CommandLineTest {
                 "connectors --list --with a:b:1",
                 "connectors --list --connect a@b",
                 "connect --connect 8083",
+                "dead-letters --execute",
+                "dead-letters --list --console a@b",
                 "broker --plugins plugins",
                 "topics",
                 "topics --list --create --topic a",

@@ -1,5 +1,7 @@
 package io.splashdam.app.connect;
 
+import java.net.http.HttpResponse;
+import io.splashdam.app.rest.RestApi;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.connect.plugin.PluginErrors;
 import io.splashdam.connect.plugin.Secrets;
@@ -12,6 +14,25 @@ import java.util.function.Predicate;
 
 /** Changes single connectors, and waits for the effect. Owned by one thread. */
 record Connectors(RestApi api) {
+    static final RestApi.Server WORKER = new RestApi.Server(
+            "worker",
+            "--connect",
+            "splashdam broker --connect HOST:PORT",
+            Connectors::isTemporary,
+            body -> PluginErrors.of(body.path("message").asText().replace('\n', ' ')));
+
+    private static final int NOT_FOUND = 404;
+    private static final int REBALANCING = 409;
+
+    /** While a worker starts, Jetty answers for it. A rebalance ends soon. */
+    private static boolean isTemporary(HttpResponse<String> response) {
+        return response.statusCode() == REBALANCING
+                || (response.statusCode() >= NOT_FOUND
+                        && (response.body().contains("rebalance is expected")
+                                || (!response.body().contains("error_code")
+                                        && response.headers().firstValue("Server").orElse("").startsWith("Jetty"))));
+    }
+
     /** Nothing shows that a restart has begun, so an earlier failure counts only after this time. */
     private static final long RESTART_NS = 2_000_000_000L;
 

@@ -1,5 +1,6 @@
 package io.splashdam.app.connect;
 
+import io.splashdam.app.rest.RestApi;
 import io.splashdam.app.worker.WorkerSettings;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
@@ -140,7 +141,7 @@ public final class ConnectorsCommand implements Callable<Integer> {
         } else if (timeoutMs < 1) {
             throw CommandFailure.usage("--timeout-ms " + timeoutMs + " is too small", "it must be at least 1");
         } else {
-            manage(new Connectors(new RestApi(
+            manage(new Connectors(new RestApi(Connectors.WORKER,
                     address, new ConnectOptions().withFile(clientFile).clientConfig(Map.of()), timeoutMs)));
         }
         return ExitCode.OK.number();

@@ -1,5 +1,6 @@
 package io.splashdam.app.connect;
 
+import io.splashdam.app.rest.RestApi;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.connect.plugin.PluginErrors;

@@ -1,5 +1,6 @@
 package io.splashdam.app.reset;
 
+import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.connect.pipeline.TopicDefinition;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.shell.CommandFailure;
@@ -148,6 +149,10 @@ final class Planner {
                                             name + "-expiry" + InternalTopics.CHANGELOG));
                 }
             }
+            own.addAll(own.stream()
+                    .filter(topic -> topic.endsWith("-store" + InternalTopics.CHANGELOG))
+                    .map(topic -> topic.substring(0, topic.lastIndexOf('-')) + ReplayTarget.TOPIC_SUFFIX)
+                    .toList());
             cluster.topicsReadBy(id).stream()
                     .filter(topic -> InternalTopics.isRepartition(id, topic) && !scope.isUsed(topic))
                     .forEach(own::add);

@@ -8,24 +8,25 @@ import java.util.UUID;
  * Holds what the dead letters of a group have in common.
  *
  * @param topic their original topic, or empty
+ * @param step the {@code retry} that takes them back, or empty if a replay appends them to their topic
  * @param obstacle why they cannot be replayed, or empty
  */
-record Cause(String exception, String message, String topic, String obstacle) {
+record Cause(String exception, String message, String topic, String step, String obstacle) {
     static final Cause UNKNOWN =
-            new Cause("", "No error headers", "", "The record has no header that names its original topic.");
+            new Cause("", "No error headers", "", "", "The record has no header that names its original topic.");
 
     static Cause of(Failure failure) {
-        return new Cause(failure.exception(), failure.pattern(), failure.topic(), failure.obstacle());
+        return new Cause(failure.exception(), failure.pattern(), failure.topic(), failure.step(), failure.obstacle());
     }
 
     Cause withAnyMessage() {
-        return new Cause(exception, "Various messages", topic, obstacle);
+        return new Cause(exception, "Various messages", topic, step, obstacle);
     }
 
     /** Returns an id that is the same on all nodes. */
     String id() {
         return UUID.nameUUIDFromBytes(
-                        String.join("\n", exception, message, topic, obstacle).getBytes(UTF_8))
+                        String.join("\n", exception, message, topic, step, obstacle).getBytes(UTF_8))
                 .toString();
     }
 

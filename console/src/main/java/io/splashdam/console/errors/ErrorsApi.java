@@ -1,5 +1,6 @@
 package io.splashdam.console.errors;
 
+import io.splashdam.console.read.TopicReader;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
@@ -147,7 +148,7 @@ public final class ErrorsApi implements Check, AutoCloseable {
                     topic,
                     selection,
                     cause -> isReplay
-                            ? Optional.of(new Replay(broker, readers, topic, target(user, cause, event), selection))
+                            ? Optional.of(replay(user, readers.open(topic), cause, selection, event))
                             : Optional.empty());
             if (handled.count() > 0) {
                 user.audit(event.with("count", handled.count()).with("edited", selection.value() != null));
@@ -162,14 +163,28 @@ public final class ErrorsApi implements Check, AutoCloseable {
         }
     }
 
-    /** Also requires READ, because the comparison with a forged letter would reveal the content of a record. */
-    private TopicImage target(User user, Cause cause, EventLine event) {
+    private Replay replay(User user, TopicReader reader, Cause cause, Selection selection, EventLine event) {
         if (!cause.obstacle().isEmpty()) {
             throw Refusal.conflict(cause.obstacle());
         }
-        event.with("to", cause.topic());
-        user.require(AclOperation.WRITE, ResourceType.TOPIC, cause.topic());
-        TopicImage target = readers.topic(user, AclOperation.READ, cause.topic());
+        String target = cause.step().isEmpty() ? cause.topic() : cause.step() + StepReplay.TOPIC_SUFFIX;
+        event.with("to", target);
+        user.require(AclOperation.WRITE, ResourceType.TOPIC, target);
+        if (cause.step().isEmpty()) {
+            return new TopicReplay(broker, reader, durable(user, target), selection);
+        }
+        TopicImage changelog = broker.image().topic(cause.step() + "-changelog");
+        if (changelog == null) {
+            throw Refusal.conflict("No application has the step " + cause.step() + " any more, because its changelog does not exist.");
+        }
+        user.require(AclOperation.READ, ResourceType.TOPIC, target);
+        broker.client().createTopicIfAbsent(target, 1, StepReplay.SETTINGS);
+        return new StepReplay(broker, reader, durable(user, target), selection, changelog);
+    }
+
+    /** Requires READ, because the comparison with a forged letter would reveal the content of a record. */
+    private TopicImage durable(User user, String name) {
+        TopicImage target = readers.topic(user, AclOperation.READ, name);
         if (TopicConfig.ofExisting(broker.config(), target).toLogConfig().durability() == Durability.OS) {
             throw Refusal.conflict("The topic " + target.name()
                     + " has durability=os, so a power failure could lose a record that counts as replayed;"

@@ -1,5 +1,6 @@
 package io.splashdam.console.errors;
 
+import java.util.regex.Matcher;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.record.RecordHeader;
@@ -16,11 +17,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topic the topic of the record that has failed, or empty
  * @param offset the offset of that record, or -1
+ * @param step the {@code retry} that takes the letter back, or empty
+ * @param task the partition of the task that has run this step
  */
-record Failure(String exception, String message, String topic, int partition, long offset) {
+record Failure(String exception, String message, String topic, int partition, long offset, String step, int task) {
     private static final String STREAMS = "__streams.errors.";
     private static final String CONNECT = "__connect.errors.";
     private static final String RETRY = "splashdam.retry.";
+    private static final String STEP = RETRY + "step";
+    private static final Pattern STEP_AND_TASK = Pattern.compile("([\\w.-]+-store)/(\\d{1,9})");
     private static final int MAX_TEXT_BYTES = 300;
 
     /** Matches quoted values, and words with a digit such as numbers and ids. */
@@ -37,22 +42,24 @@ record Failure(String exception, String message, String topic, int partition, lo
             byte[] value = header.value();
             if (isErrorHeader(header)) {
                 prefix = header.key().startsWith(STREAMS) ? STREAMS : CONNECT;
-                texts.put(
-                        header.key(),
-                        value == null ? "" : new String(value, 0, Math.min(value.length, MAX_TEXT_BYTES), UTF_8));
+                texts.remove(STEP);
             }
+            if (isErrorHeader(header) || header.key().equals(STEP)) {
+                texts.put( header.key(), value == null ? "" : new String(value, 0, Math.min(value.length, MAX_TEXT_BYTES), UTF_8)); }
         }
         if (prefix == null) {
             return null;
         }
         boolean isStreams = prefix.equals(STREAMS);
+        Matcher step = STEP_AND_TASK.matcher(texts.getOrDefault(STEP, ""));
+        boolean hasStep = step.matches();
         return new Failure(
                 texts.getOrDefault(prefix + (isStreams ? "exception" : "exception.class.name"), "")
                         .split(":", 2)[0],
                 texts.getOrDefault(prefix + (isStreams ? "message" : "exception.message"), ""),
                 texts.getOrDefault(prefix + "topic", ""),
                 (int) Math.min(Integer.MAX_VALUE, number(texts.getOrDefault(prefix + "partition", ""))),
-                number(texts.getOrDefault(prefix + "offset", "")));
+                number(texts.getOrDefault(prefix + "offset", "")), hasStep ? step.group(1) : "", hasStep ? Integer.parseInt(step.group(2)) : -1);
     }
 
     private static long number(String text) {
@@ -63,7 +70,7 @@ record Failure(String exception, String message, String topic, int partition, lo
         }
     }
 
-    private static boolean isErrorHeader(RecordHeader header) {
+    static boolean isErrorHeader(RecordHeader header) {
         return header.key().startsWith(STREAMS) || header.key().startsWith(CONNECT);
     }
 
@@ -85,6 +92,9 @@ record Failure(String exception, String message, String topic, int partition, lo
 
     /** Returns why the headers alone rule out a replay, or an empty text. */
     String obstacle() {
+        if (!step.isEmpty()) {
+            return "";
+        }
         if (topic.isEmpty() || partition < 0) {
             return "The record has no original topic. It comes from a source connector, a punctuator or a state store.";
         }

@@ -142,7 +142,7 @@ final class LetterIndex {
                 position,
                 record.timestampMs(),
                 causes.computeIfAbsent(cause, first -> first),
-                failure == null ? -1 : failure.partition(),
+                failure == null ? -1 : cause.step().isEmpty() ? failure.partition() : failure.task(),
                 failure == null ? -1 : failure.offset()));
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.console.errors;
 
+import io.splashdam.streams.kstream.Held;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -147,14 +148,50 @@ class ErrorsIT {
     }
 
     @Test
-    void anIntermediateRecordOfARetryIsNotReplayed() {
-        failAfter(orders -> orders.mapValues(value -> value + "!")
-                .retry(Retry.after(Duration.ofMillis(1)).withDeadLetters("dead"))
-                .mapValues(ErrorsIT::parse));
+    void aRecordThatAnOperatorHasChangedIsNotAppendedToItsTopic() {
+        Records.append(node, "orders", 1, "a", "original");
+        letter("a", 0);
 
         assertThat(api.post(REPLAY, select(api, 1)).json().get("refused").toString())
                 .contains("does not hold the original");
         assertThat(all("orders")).hasSize(1);
+    }
+
+    @Test
+    void theLettersOfARetryEnterItsStepInTheBrowser() {
+        Browser.require();
+        var calls = new AtomicInteger();
+        Records.append(node, "orders", 1, "k", "1");
+        try (KafkaStreams application = start(orders -> orders.mapValues(value -> value + calls.incrementAndGet())
+                .retry(Retry.after(Duration.ZERO).withDeadLetters("dead"), Held.as("charge"))
+                .mapValues(value -> parse(calls.incrementAndGet() <= 3 ? "" : value)))) {
+            select(api, 1);
+            try (Browser browser = Browser.open(api.console(), "errors")) {
+                browser.click("Replay…").see("enters the retry checkout-charge", "dialog");
+                browser.click("Replay").see("Replayed 1 dead letter to checkout-charge");
+            }
+            awaitRecords("paid", 1);
+        }
+        assertThat(all("paid")).containsExactly("k=11[splashdam.retry.origin]");
+        assertThat(all("orders")).hasSize(1);
+    }
+
+    @Test
+    void aLetterThatHasFailedAgainElsewhereDoesNotReturnToItsRetry() {
+        long offset = Records.append(node, "orders", 1, "a", "v");
+        Records.append(node, "dead", 0, "a", "v", "splashdam.retry.step=other-charge-store/0",
+                "__streams.errors.topic=orders", "__streams.errors.partition=1", "__streams.errors.offset=" + offset);
+
+        api.post(REPLAY, select(api, 1)).json();
+        assertThat(all("orders")).hasSize(2);
+    }
+
+    @Test
+    void aLetterOfAnUnknownStepStaysOpen() {
+        Records.append(node, "dead", 0, "a", "v", "__streams.errors.topic=orders", "splashdam.retry.step=other-charge-store/0");
+
+        assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("other-charge-store");
+        assertThat(node.client().partitionCount("other-charge-store-replay")).isNotPositive();
     }
 
     @Test

@@ -42,7 +42,7 @@ public record Retry(
 
     /**
      * Writes records whose last attempt has failed to a topic, which must exist. They have the headers of a {@link
-     * io.splashdam.streams.errors.DeadLetter}. The application's handlers are not called.
+     * io.splashdam.streams.errors.DeadLetter}. The application's handlers are not called. The console and {@code splashdam dead-letters} can pass them to the step again.
      */
     public Retry withDeadLetters(String topic) {
         return new Retry(pauses, isRetried, topic);

@@ -31,7 +31,8 @@ export default function Errors({ path: [only], params }) {
             <${Source} key=${each.topic} source=${each} isOnly=${only} selected=${group} onRequest=${setRequest}/>`)}
           ${!topics.length && !problem && html`<p class="empty">
             No dead letters were found.<br/>
-            Applications and connectors write failed records to the topic in <code>errors.dead.letter.queue.topic.name</code>.
+            Applications and connectors write failed records to the topic in <code>errors.dead.letter.queue.topic.name</code>,
+            and a retry to that of <code>withDeadLetters</code>.
           </p>`}`}
         <//>
       </section>
@@ -92,7 +93,7 @@ function Letter({ topic, cause, message, onAction }) {
   const header = name => message.headers
     .findLast(each => each.name.match(`^__(streams|connect)\\.errors\\.(exception\\.)?${name}$`))?.value?.text
   const at = (name, { partition, offset }) => topicLink(name, { partition, offset }, `${name}-${partition}, offset ${offset}`)
-  const origin = cause.obstacle ? header('place') : at(cause.topic, { partition: header('partition'), offset: header('offset') })
+  const origin = cause.obstacle || header('offset') === '-1' ? header('place') : at(cause.topic, { partition: header('partition'), offset: header('offset') })
   return html`<p>${header('message')}</p>
     <${Facts} of=${[['Key', preview(message.key)], origin && ['Original', origin], ['Dead letter', at(topic, message)]]}/>
     <${Value} content=${message.value}/>

@@ -14,7 +14,8 @@ export function Confirmation({ request, onProgress, onClose }) {
   const [done, setDone] = useState(0)
   const isOpen = useRef(true)
   const isReplay = action === 'replay'
-  const audience = usePoll(isReplay ? path`topics/${group.cause.topic}/audience` : null, {}, 5000)
+  const isToTopic = isReplay && !group.cause.step
+  const audience = usePoll(isToTopic ? path`topics/${group.cause.topic}/audience` : null, {}, 5000)
   useEffect(() => () => { isOpen.current = false }, [])
   async function run() {
     const selection = message ? { letter: { partition: message.partition, offset: message.offset }, value } : { ends }
@@ -31,15 +32,25 @@ export function Confirmation({ request, onProgress, onClose }) {
   }
   return html`<${Dialog} title="${words(action)} ${count(unverified ?? (message ? 1 : group.count), 'dead letter')}"
     confirm=${words(action)}
-    isDangerous=${!isReplay || unverified} isDisabled=${isReplay && !audience.data} onConfirm=${run} onClose=${onClose}>
-    ${isReplay
+    isDangerous=${!isReplay || unverified} isDisabled=${isToTopic && !audience.data} onConfirm=${run} onClose=${onClose}>
+    ${isToTopic
       ? html`<${Loaded} poll=${audience}>${data => html`
         <${Consequences} topic=${group.cause.topic} unverified=${unverified} ...${data}/>`}<//>`
+      : isReplay ? html`<${StepConsequences} step=${group.cause.step}/>`
       : html`<p>Dismissed records stay in <b>${topic}</b>, but disappear from this screen for all users. This cannot be undone.</p>`}
     ${isReplay && message && !message.value?.isCut && html`
       <${Editor} label="Value" rows="8" hasNull=${!message.value} content=${value ?? inputOf(message.value)} onChange=${setValue}/>`}
     ${done > 0 && html`<p role="status">${number(done)} done…</p>`}
   <//>`
+}
+
+const stepName = step => step.replace(/-store$/, '')
+
+function StepConsequences({ step }) {
+  return html`
+    <p>Each record enters the retry <b>${stepName(step)}</b> once more, with all its attempts. Earlier operators and other applications
+      do not receive it again. If the application is stopped, the record waits for its next start.</p>
+    <p class="notice">It keeps its timestamp, so it is late for a window behind this step that has closed.</p>`
 }
 
 function Consequences({ topic, unverified, groups, hiddenGroups, compacted }) {
@@ -64,7 +75,7 @@ export function Result({ request, totals: { count: handled, written, unverified 
   const letters = count(handled, 'dead letter')
   const merged = written < handled ? `, as ${count(written, 'record')} because some had the same original` : ''
   return html`<div class="notice ${hasRest ? 'slow' : ''}" role="status">
-    ${handled > 0 && html`<p>${written ? `Replayed ${letters} to ${request.group.cause.topic}${merged}.` : `Dismissed ${letters}.`}</p>`}
+    ${handled > 0 && html`<p>${written ? `Replayed ${letters} to ${stepName(request.group.cause.step) || request.group.cause.topic}${merged}.` : `Dismissed ${letters}.`}</p>`}
     ${handled === 0 && !hasRest && html`<p>These dead letters had already been replayed or dismissed.</p>`}
     ${reasons.map(([reason, times]) => html`<p><b>${number(times)} not replayed.</b> ${reason}</p>`)}
     ${unverified > 0 && html`<p>

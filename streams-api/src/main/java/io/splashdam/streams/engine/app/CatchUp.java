@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.delay.Retrying;
+import java.util.function.Function;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.runtime.EndOffsetCheck;
@@ -31,7 +33,10 @@ public record CatchUp(Lifecycle app) {
             return false;
         }
         ProcessorTopology resolved = app.started().checkTopics();
-        if (!awaitCommitted(check(topicsOfTasks(resolved)), deadlineNs)) {
+        EndOffsetCheck inputs = check(topicsOfTasks(resolved));
+        if (!awaitCommitted(inputs, deadlineNs)
+                || (Retrying.hasDeadLetters(resolved)
+                        && !(awaitThreads(StreamThread::followReplays, deadlineNs) && awaitCommitted(inputs, deadlineNs)))) {
             return false;
         }
         // Without a loop, a record passes each of these topics at most once. The limit ends the wait on a live input.
@@ -46,7 +51,7 @@ public record CatchUp(Lifecycle app) {
                 break;
             }
             if (!awaitCommitted(next, deadlineNs)
-                    || (hasWatermarks && !(awaitTime(deadlineNs) && awaitCommitted(next, deadlineNs)))
+                    || (hasWatermarks && !(awaitThreads(StreamThread::followWriters, deadlineNs) && awaitCommitted(next, deadlineNs)))
                     || (round >= between.size() && System.nanoTime() - deadlineNs > 0)) {
                 return false;
             }
@@ -75,9 +80,9 @@ public record CatchUp(Lifecycle app) {
         return !left.isEmpty();
     }
 
-    private boolean awaitTime(long deadlineNs) throws InterruptedException {
+    private boolean awaitThreads(Function<StreamThread, CountDownLatch> request, long deadlineNs) throws InterruptedException {
         for (StreamThread thread : app.started().threads()) {
-            CountDownLatch followed = thread.followWriters();
+            CountDownLatch followed = request.apply(thread);
             while (!followed.await(CHECK_MS, TimeUnit.MILLISECONDS) && !thread.hasEnded()) {
                 if (System.nanoTime() - deadlineNs > 0) {
                     return false;

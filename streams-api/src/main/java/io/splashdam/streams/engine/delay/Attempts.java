@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.delay;
 
+import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,35 @@ public final class Attempts {
     /** The name of the retry operator. A record may pass through several of them. */
     public static final String NAME = "splashdam.retry.name";
 
+    /** In a dead letter: the step and the partition of its task, such as {@code shop-charge-store/3} (ADR 103). */
+    public static final String STEP = "splashdam.retry.step";
+
+    /** In a dead letter: the id that a call has received. */
+    public static final String ID = "splashdam.retry.id";
+
     private Attempts() {}
+
+    /** Returns the headers of a dead letter, with those that a replay needs. They follow those of the failure. */
+    static List<Header> ofDeadLetter(Headers failure, String step, Row in) {
+        failure.remove(STEP).remove(ID).add(STEP, bytes(step));
+        Position position = Position.of(in);
+        if (position != null) {
+            failure.remove(ORIGIN).add(ORIGIN, bytes(position.toString()));
+        }
+        Origin origin = in.origin();
+        String id = origin == null ? null : origin.id();
+        if (id != null) {
+            failure.add(ID, bytes(id));
+        }
+        return List.of(failure.toArray());
+    }
+
+    /** Returns the row of a replayed dead letter, which gets all attempts again. */
+    static Row ofReplay(Field key, Field value, long timestampMs, List<Header> headers) {
+        Headers kept = new RecordHeaders(headers).remove(ATTEMPT).remove(REASON).remove(NAME).remove(STEP).remove(ID);
+        Origin origin = Origin.unknown().withId(text(headers, ID));
+        return new Row(key, value, timestampMs, List.of(kept.toArray()), origin);
+    }
 
     /** Returns the number of the current attempt. Headers of other retry operators are ignored. */
     static int of(List<Header> headers, String name) {
@@ -66,7 +95,7 @@ public final class Attempts {
      *
      */
     record Position(String topic, int partition, long offset) {
-        private static final Pattern TEXT = Pattern.compile("(.*)-(\\d+)@(-?\\d+)(?:#.*)?");
+        private static final Pattern TEXT = Pattern.compile("(.*)-(\\d{1,9})@(-?\\d{1,18})");
 
         /** Returns the position of a row, or null if no input record identifies it. */
         static @Nullable Position of(Row row) {
@@ -76,14 +105,11 @@ public final class Attempts {
                     : new Position(origin.topic(), origin.partition().partition(), origin.offset());
         }
 
-        static Position of(String text) {
+        static @Nullable Position of(String text) {
             Matcher parts = TEXT.matcher(text);
-            if (!parts.matches()) {
-                throw new IllegalArgumentException(
-                        "Expected a header " + ORIGIN + " like orders-3@17, but found " + text);
-            }
-
-            return new Position(parts.group(1), Integer.parseInt(parts.group(2)), Long.parseLong(parts.group(3)));
+            return parts.matches()
+                    ? new Position(parts.group(1), Integer.parseInt(parts.group(2)), Long.parseLong(parts.group(3)))
+                    : null;
         }
 
         @Override

@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeldRecords {
     private static final byte[] MARK = {-1, -1, -1, -1, -1, -1, -1, -1};
+
+    /** The key under which the owner keeps a value of its own. Scans end before it. */
+    static final byte[] OWNER_KEY = Arrays.copyOf(MARK, MARK.length + 1);
+
     private static final long NEVER = Long.MAX_VALUE;
     /** The maximum number of records, and their size, that are released before the thread does other work. */
     private static final int MAX_RELEASED_RECORDS = 16 * 1024;

@@ -1,5 +1,14 @@
 package io.splashdam.streams.engine.delay;
 
+import io.splashdam.state.RawStore;
+import java.util.Objects;
+import java.nio.charset.StandardCharsets;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.operator.UnreadableRecord;
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.delay.Attempts.Position;
@@ -31,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by the task's thread.
  */
-public final class Retrying implements Operator, OperatorFailureHandler {
+public final class Retrying implements Operator, OperatorFailureHandler, ReplayTarget {
     /** The suffix that is appended to the operator's name to name its dead letter node. */
     public static final String NODE_SUFFIX = "-dead-letters";
 
@@ -44,6 +53,10 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     private final HeldRecords held;
     private final RetryPolicy plan;
     private final CallMeter meter;
+    private final RawStore store;
+    private final String step;
+    private final Codec<?> letterKeys;
+    private final Codec<?> letterValues;
     private long retries;
 
     /**
@@ -51,9 +64,9 @@ public final class Retrying implements Operator, OperatorFailureHandler {
      *
      * @param pausesMs the backoff before each retry
      * @param isRetried selects the failures that are retried
-     * @param hasDeadLetters whether records that are not retried any more go to the node with {@link #NODE_SUFFIX}
+     * @param deadLetterTopic the topic of the node with {@link #NODE_SUFFIX}, which gets the records that are not retried any more; or null
      */
-    public record RetryPolicy(List<Long> pausesMs, Predicate<Throwable> isRetried, boolean hasDeadLetters) {}
+    public record RetryPolicy(List<Long> pausesMs, Predicate<Throwable> isRetried, @Nullable String deadLetterTopic) {}
 
     private Retrying(
             OperatorContext context,
@@ -73,7 +86,14 @@ public final class Retrying implements Operator, OperatorFailureHandler {
         addRetries(held.count());
 
         output.setFailureHandler(this);
-        if (plan.hasDeadLetters()) {
+        this.store = context.store(store);
+        this.step = context.applicationId() + "-" + taskProgress.storedName(store);
+        String letters = Objects.requireNonNullElse(plan.deadLetterTopic(), "");
+        Serde<?> keys = keySerde == null ? context.defaultKeySerde() : keySerde;
+        Serde<?> values = valueSerde == null ? context.defaultValueSerde() : valueSerde;
+        this.letterKeys = Codecs.forTopic(keys, letters);
+        this.letterValues = Codecs.forTopic(values, letters);
+        if (plan.deadLetterTopic() != null) {
             output.excludeChild(name + NODE_SUFFIX);
         }
     }
@@ -82,6 +102,13 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     public static OperatorFactory of(
             String store, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde, RetryPolicy plan) {
         return OperatorFactory.withoutUserCode(context -> new Retrying(context, store, keySerde, valueSerde, plan));
+    }
+
+    /** Returns true if a topology has a retry with dead letters. */
+    public static boolean hasDeadLetters(ProcessorTopology topology) {
+        return topology.subTopologies().stream()
+                .flatMap(part -> part.sinks().stream())
+                .anyMatch(sink -> sink.parents().size() == 1 && sink.name().equals(sink.parents().get(0) + NODE_SUFFIX));
     }
 
     @Override
@@ -98,7 +125,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
             long dueMs = taskProgress.wallClockMs() + plan.pausesMs().get(attempt - 1);
             held.hold(dueMs, in.withHeaders(Attempts.next(in.headers(), name, Position.of(in), cause)));
             addRetries(1);
-        } else if (plan.hasDeadLetters()) {
+        } else if (plan.deadLetterTopic() != null) {
             writeDeadLetter(operator, in, cause);
         } else {
             giveUp(operator, in, cause);
@@ -129,7 +156,49 @@ public final class Retrying implements Operator, OperatorFailureHandler {
                 null);
         drops.add(Cause.DEAD_LETTER, in);
         output.forwardToExcluded(
-                in.withHeaders(List.of(DeadLetter.headers(place, cause).toArray())));
+                in.withHeaders(Attempts.ofDeadLetter(DeadLetter.headers(place, cause), step + "/" + taskId.partition(), in)));
+    }
+
+    @Override
+    public @Nullable ReplayTarget replayTarget() {
+        return plan.deadLetterTopic() == null ? null : this;
+    }
+
+    @Override
+    public Cursor cursor() {
+        byte[] stored = store.get(HeldRecords.OWNER_KEY);
+        if (stored == null) {
+            return new Cursor(step, "", 0);
+        }
+        String[] parts = new String(stored, StandardCharsets.UTF_8).split("@", 2);
+        return new Cursor(step, parts[0], Long.parseLong(parts[1]));
+    }
+
+    /** The letters wait like records whose retry is due, so that slow steps do not prolong a transaction. */
+    @Override
+    public void replay(List<Letter> letters, Cursor next) {
+        for (Letter letter : letters) {
+            letterKeys.setHeaders(new RecordHeaders(letter.headers()));
+            letterValues.setHeaders(new RecordHeaders(letter.headers()));
+            Row row = Attempts.ofReplay(
+                    Field.of(letter.key(), letterKeys), Field.of(letter.value(), letterValues), letter.timestampMs(), letter.headers());
+            try {
+                row.key().get();
+                row.value().get();
+            } catch (UnreadableRecord e) {
+                // A user has edited the value, or changed its class. Stopping would block all later starts.
+                writeDeadLetter(name, withFirstOrigin(row), e.failure());
+                continue;
+            }
+            held.hold(taskProgress.wallClockMs(), row);
+            addRetries(1);
+        }
+        store.put(HeldRecords.OWNER_KEY, (next.topicId() + "@" + next.offset()).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public boolean hasDueRecords() {
+        return !held.isNoneDue(taskProgress.wallClockMs());
     }
 
     @Override
@@ -140,16 +209,19 @@ public final class Retrying implements Operator, OperatorFailureHandler {
         taskHandler.handlePunctuationFailure(operator, cause);
     }
 
-    /** Forwards a record again, with the position that it had when it first arrived. */
     private void tryAgain(Row due) {
         addRetries(-1);
+        output.forward(withFirstOrigin(due));
+    }
+
+    /** Returns a row with the position that it had when it first arrived. */
+    private static Row withFirstOrigin(Row due) {
         Position first = Attempts.origin(due.headers());
         Origin held = due.origin();
-        output.forward(
-                first == null
-                        ? due
-                        : due.withOrigin(Origin.at(new TopicPartition(first.topic(), first.partition()), first.offset())
-                                .withRecord(due.key(), due.value())
-                                .withId(held == null ? null : held.id())));
+        return first == null
+                ? due
+                : due.withOrigin(Origin.at(new TopicPartition(first.topic(), first.partition()), first.offset())
+                        .withRecord(due.key(), due.value())
+                        .withId(held == null ? null : held.id()));
     }
 }

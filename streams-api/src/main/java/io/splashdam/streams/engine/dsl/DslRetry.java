@@ -90,7 +90,7 @@ final class DslRetry<K, V> implements RetriedKStream<K, V> {
         String name = graph.name(held.named(), "KSTREAM-RETRY-");
         String letters = how.deadLetterTopic();
         Retrying.RetryPolicy plan = new Retrying.RetryPolicy(
-                how.pauses().stream().map(Duration::toMillis).toList(), how.isRetried(), letters != null);
+                how.pauses().stream().map(Duration::toMillis).toList(), how.isRetried(), letters);
         graph.addHolding(name, parent, held, store -> Retrying.of(store, held.keySerde(), held.valueSerde(), plan));
         if (letters != null) {
             graph.add(new SinkNode(

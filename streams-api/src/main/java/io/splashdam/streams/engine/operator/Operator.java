@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
+import org.jspecify.annotations.Nullable;
+
 /** Processes the records of one node of a topology. Owned by the task's thread. */
 public interface Operator {
     /** About this many records are forwarded at {@link #nextClosingMs}. Smaller steps would open too many cursors. */
@@ -45,6 +47,11 @@ public interface Operator {
      */
     default long nextClosingMs() {
         return Long.MAX_VALUE;
+    }
+
+    /** Returns what takes back the dead letters of this operator, or null if it has none. */
+    default @Nullable ReplayTarget replayTarget() {
+        return null;
     }
 
     /** Releases all resources. Called once, when the task is closed. */

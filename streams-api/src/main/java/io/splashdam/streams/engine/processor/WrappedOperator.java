@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.processor;
 
+import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -127,6 +128,11 @@ final class WrappedOperator implements Operator {
     @Override
     public long nextClosingMs() {
         return operator.nextClosingMs();
+    }
+
+    @Override
+    public @Nullable ReplayTarget replayTarget() {
+        return operator.replayTarget();
     }
 
     @Override

@@ -373,10 +373,10 @@ public final class Engine implements AutoCloseable {
      * @param source reports whether a partition has been read to its end, and is woken up when there are results of
      *     asynchronous calls or workers
      * @param cacheLimit limits the changes that caches hold until a commit
-     * @param roundReader runs the {@link Rounds}
+     * @param background runs the requests of {@link Rounds} and {@link Replays}
      */
-    void attach(RecordSource source, WorkLimit cacheLimit, Executor roundReader) {
-        taskRunner.attach(source, cacheLimit, roundReader);
+    void attach(RecordSource source, WorkLimit cacheLimit, Executor background) {
+        taskRunner.attach(source, cacheLimit, background);
         source.setOutOfRangePolicy(startOffsets.outOfRange(taskRunner::nowMs, () -> isOutdated = true));
     }
 
@@ -455,6 +455,11 @@ public final class Engine implements AutoCloseable {
      */
     BooleanSupplier checkTime() {
         return wiring.flow().checkTime();
+    }
+
+    /** See {@link Replays#check}. */
+    BooleanSupplier checkReplays() {
+        return taskRunner.replays().check();
     }
 
     /** Returns true if there is something to commit. */

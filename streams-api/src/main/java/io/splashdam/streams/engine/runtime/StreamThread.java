@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import java.util.function.Function;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.DropCounts;
@@ -66,7 +67,7 @@ public final class StreamThread {
     private final Thread thread;
 
     /** Its thread starts with the first of the {@link Rounds}. */
-    private final ExecutorService roundReader;
+    private final ExecutorService background;
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private ThreadTasks tasks;
@@ -75,7 +76,7 @@ public final class StreamThread {
     private long writeStepEndedMs;
 
     /** The requests that the present engine works on, and its tests for them. */
-    private final Map<CountDownLatch, BooleanSupplier> timeChecks = new HashMap<>();
+    private final Map<Awaited, BooleanSupplier> checks = new HashMap<>();
 
     private volatile Engine engine;
     private volatile RecordSource source;
@@ -85,12 +86,15 @@ public final class StreamThread {
     private volatile @Nullable Executor storeFlusher;
 
     private volatile @Nullable EndInputRequest endInputRequest;
-    private final Queue<CountDownLatch> timeRequests = new ConcurrentLinkedQueue<>();
+    private final Queue<Awaited> awaited = new ConcurrentLinkedQueue<>();
     private volatile boolean isClosing;
     private volatile boolean isKeepingMembership;
     private volatile boolean isClosingAllInstances;
     private volatile boolean isPaused;
     private volatile boolean hasEnded;
+
+    /** A request to commit as soon as a test, which this thread creates, becomes true. */
+    private record Awaited(Function<Engine, BooleanSupplier> check, CountDownLatch done) {}
 
     /** Receives state changes of the thread. All methods are called by the stream thread. */
     public interface Listener {
@@ -150,8 +154,8 @@ public final class StreamThread {
         this.restartPolicy = new RestartPolicy(name);
         this.drops = appMetrics.drops();
         this.thread = new Thread(this::run, name);
-        this.roundReader = Executors.newSingleThreadExecutor(work -> {
-            Thread reader = new Thread(work, name + "-frontiers");
+        this.background = Executors.newCachedThreadPool(work -> {
+            Thread reader = new Thread(work, name + "-reader");
             reader.setDaemon(true);
             return reader;
         });
@@ -190,7 +194,7 @@ public final class StreamThread {
             listener.running();
         }
         try {
-            closeRoundReader();
+            closeBackground();
             failure = closeResources(failure);
             rejectEndInput();
             logDrops(true);
@@ -207,7 +211,7 @@ public final class StreamThread {
      */
     private boolean runUntilClosed() {
         try {
-            engine.attach(source, cacheLimit, roundReader);
+            engine.attach(source, cacheLimit, background);
             engine.punctuate(clock.millis());
             tasks.start();
             loop();
@@ -269,7 +273,7 @@ public final class StreamThread {
 
     private void loop() {
         CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
-        timeChecks.clear();
+        checks.clear();
         WorkCycle cycle = new WorkCycle(tasks, schedule, clock, metrics, listener::knowsAllPartitions);
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
@@ -277,7 +281,7 @@ public final class StreamThread {
             logDrops(false);
             writeStoresIfRequested();
             endInputIfRequested();
-            commitTimeIfRequested();
+            commitIfAwaited();
             engine.forwardAsyncResults();
             if (tasks.isStandby()) {
                 standBy();
@@ -351,16 +355,16 @@ public final class StreamThread {
         }
     }
 
-    private void commitTimeIfRequested() {
-        for (CountDownLatch request : timeRequests) {
-            if (timeChecks.computeIfAbsent(request, any -> engine.checkTime()).getAsBoolean() && tasks.canCommit()) {
+    private void commitIfAwaited() {
+        for (Awaited request : awaited) {
+            if (checks.computeIfAbsent(request, any -> request.check().apply(engine)).getAsBoolean() && tasks.canCommit()) {
                 if (!isPaused) {
                     engine.punctuate(clock.millis());
                     engine.commitIfNeeded();
                 }
-                timeRequests.remove(request);
-                timeChecks.remove(request);
-                request.countDown();
+                awaited.remove(request);
+                checks.remove(request);
+                request.done().countDown();
             }
         }
     }
@@ -390,11 +394,11 @@ public final class StreamThread {
         }
     }
 
-    /** A round that outlasts the application would open the connections of the log client again. */
-    private void closeRoundReader() {
-        roundReader.shutdownNow();
+    /** A request that outlasts the application would open the connections of the log client again. */
+    private void closeBackground() {
+        background.shutdownNow();
         try {
-            var unused = roundReader.awaitTermination(MAX_ROUND_END_MS, TimeUnit.MILLISECONDS);
+            var unused = background.awaitTermination(MAX_ROUND_END_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -420,10 +424,19 @@ public final class StreamThread {
      * results. May be called by any thread.
      */
     public CountDownLatch followWriters() {
-        CountDownLatch request = new CountDownLatch(1);
-        timeRequests.add(request);
+        return await(Engine::checkTime);
+    }
+
+    /** Returns such a latch for the dead letters that have been replayed until now. */
+    public CountDownLatch followReplays() {
+        return await(Engine::checkReplays);
+    }
+
+    private CountDownLatch await(Function<Engine, BooleanSupplier> check) {
+        var request = new Awaited(check, new CountDownLatch(1));
+        awaited.add(request);
         wakeup();
-        return request;
+        return request.done();
     }
 
     /** Returns true if this thread runs the task. May be called by any thread. */

@@ -41,6 +41,7 @@ final class TaskRunner {
     private final Turn turn;
     private final RecordFlow flow;
     private final DeferredWork deferred;
+    private final Replays replays;
     private final List<IdlePartitions> idlePartitions;
 
     private List<Task> upstreamFirst = List.of();
@@ -62,6 +63,7 @@ final class TaskRunner {
         this.turn = wiring.turn();
         this.flow = wiring.flow();
         this.deferred = new DeferredWork(turn);
+        this.replays = new Replays(logClient);
         this.idlePartitions = new Upstream(topology)
                 .sourcesThatMeetBehindHolders(wiring.order()::hasPositions).stream()
                         .map(sources -> new IdlePartitions(
@@ -73,6 +75,7 @@ final class TaskRunner {
     void setTaskOrder(List<Task> ordered) {
         upstreamFirst = ordered;
         deferred.tasks(ordered);
+        replays.setTasks(ordered);
         flow.arrange(wiring.connected(ordered), wiring::setClock);
     }
 
@@ -85,9 +88,10 @@ final class TaskRunner {
     }
 
     /** See {@link Engine#attach}. */
-    void attach(RecordSource source, WorkLimit cacheLimit, Executor roundReader) {
+    void attach(RecordSource source, WorkLimit cacheLimit, Executor background) {
         turn.attach(cacheLimit, source::wakeup);
-        flow.attach(source, roundReader);
+        flow.attach(source, background);
+        replays.attach(background);
     }
 
     /** See {@link Engine#hasNext}. */
@@ -123,6 +127,7 @@ final class TaskRunner {
         turn.begin();
         boolean hasPunctuated = false;
         try {
+            hasUncommitted |= replays.poll(nowMs);
             // A new task must know what is held before it releases records, because they carry that time.
             hasUncommitted |= flow.advanceClocks();
             for (Task task : upstreamFirst) {
@@ -244,6 +249,10 @@ final class TaskRunner {
     /** Returns the exception for an operator that has failed while a commit began. */
     RuntimeException commitFailure(OperatorFailure failure) {
         return ProcessingFailure.of(failure, topology, ProcessingFailure.IN_COMMIT);
+    }
+
+    Replays replays() {
+        return replays;
     }
 
     DeferredWork deferred() {

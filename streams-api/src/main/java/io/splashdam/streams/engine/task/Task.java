@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.task;
 
+import java.util.stream.Stream;
+import java.util.Objects;
+import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
@@ -245,6 +248,10 @@ public final class Task implements TimedTask, AutoCloseable {
     @Override
     public void afterCalls(Runnable action) {
         order.sequencer().afterRelease(action);
+    }
+
+    public Stream<ReplayTarget> replayTargets() {
+        return operators.values().stream().map(Operator::replayTarget).filter(Objects::nonNull);
     }
 
     /** Returns true if the task has this node, and it holds records. */

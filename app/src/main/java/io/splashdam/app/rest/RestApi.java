@@ -1,9 +1,9 @@
-package io.splashdam.app.connect;
+package io.splashdam.app.rest;
 
+import java.util.function.Function;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.splashdam.connect.plugin.PluginErrors;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
@@ -28,26 +28,39 @@ import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to the REST API of a worker. Owned by one thread. */
-final class RestApi {
+/** Sends requests to a JSON API, and turns its errors into failures of the command. Owned by one thread. */
+public final class RestApi {
     private static final long RETRY_NS = 100_000_000;
     private static final int BAD_REQUEST = 400;
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
-    private static final int REBALANCING = 409;
+    private static final int CONFLICT = 409;
 
+    private final Server server;
     private final URI base;
     private final Map<String, Object> client;
     private final Duration timeout;
     private final HttpClient http;
     private @Nullable String authorization;
 
+    /**
+     * Describes the kind of server that has the API.
+     *
+     * @param option the option that sets its address
+     * @param start a command that starts it
+     * @param isTemporary selects the responses after which a request is repeated
+     * @param message returns the sentence in the body of an error, or an empty text
+     */
+    public record Server(
+            String name, String option, String start, Predicate<HttpResponse<String>> isTemporary, Function<JsonNode, String> message) {}
+
     /** @param client the settings of a Kafka client, whose login and certificates are used */
-    RestApi(String address, Map<String, Object> client, int timeoutMs) {
+    public RestApi(Server server, String address, Map<String, Object> client, int timeoutMs) {
         if (!address.matches("(https?://)?([\\p{Alnum}.-]+|\\[[\\p{XDigit}:]+])(:\\d+)?(/[\\w./-]*)?")) {
-            throw CommandFailure.usage("--connect is not an address", "expected HOST:PORT or a URL without a login");
+            throw CommandFailure.usage(server.option + " is not an address", "expected HOST:PORT or a URL without a login");
         }
         this.base = URI.create((address.contains("://") ? "" : "http://") + address.replaceFirst("/$", ""));
+        this.server = server;
         this.client = client;
         this.timeout = Duration.ofMillis(timeoutMs);
         HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
@@ -64,26 +77,26 @@ final class RestApi {
         return base.getScheme().equals("https");
     }
 
-    static String encode(String segment) {
+    public static String encode(String segment) {
         return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    JsonNode get(String path) {
+    public JsonNode get(String path) {
         return send("GET", path, null);
     }
 
     /** Returns a missing node if the resource does not exist. */
-    JsonNode find(String path) {
+    public JsonNode find(String path) {
         HttpResponse<String> response = request("GET", path, null);
         return response.statusCode() == NOT_FOUND ? MissingNode.getInstance() : result(response);
     }
 
-    JsonNode send(String method, String path, @Nullable Object body) {
+    public JsonNode send(String method, String path, @Nullable Object body) {
         return result(request(method, path, body));
     }
 
     /** Repeats a call until its result is the expected one or the time is up, and returns the last result. */
-    <T> T repeat(Supplier<T> call, Predicate<T> isExpected) {
+    public <T> T repeat(Supplier<T> call, Predicate<T> isExpected) {
         long deadlineNs = System.nanoTime() + timeout.toNanos();
         T result = call.get();
         while (!isExpected.test(result) && System.nanoTime() - deadlineNs < 0) {
@@ -94,25 +107,14 @@ final class RestApi {
     }
 
     private HttpResponse<String> request(String method, String path, @Nullable Object body) {
-        return repeat(() -> once(method, path, body), response -> !isTemporary(response));
-    }
-
-    /** While a worker starts, Jetty answers for it. A rebalance ends soon. */
-    private static boolean isTemporary(HttpResponse<String> response) {
-        return response.statusCode() == REBALANCING
-                || (response.statusCode() >= NOT_FOUND
-                        && (response.body().contains("rebalance is expected")
-                                || (!response.body().contains("error_code")
-                                        && response.headers()
-                                                .firstValue("Server")
-                                                .orElse("")
-                                                .startsWith("Jetty"))));
+        return repeat(() -> once(method, path, body), server.isTemporary.negate());
     }
 
     private HttpResponse<String> once(String method, String path, @Nullable Object body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path))
                 .timeout(timeout)
                 .header("Content-Type", "application/json")
+.header("X-Requested-By", "splashdam")
                 .method(
                         method,
                         body == null
@@ -131,13 +133,13 @@ final class RestApi {
         } catch (ConnectException e) {
             throw new CommandFailure(
                     ExitCode.UNREACHABLE,
-                    "no worker at " + base,
-                    "start one with `splashdam broker --connect HOST:PORT`, or set another address with --connect");
+                    "no " + server.name + " at " + base,
+                    "start one with `" + server.start + "`, or set another address with " + server.option);
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.UNREACHABLE,
                     "no response from " + base + " (" + e.getMessage() + ")",
-                    "check --connect, or increase --timeout-ms");
+                    "check " + server.option + ", or increase --timeout-ms");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.FAILED, "interrupted", "");
@@ -154,7 +156,7 @@ final class RestApi {
         if (!options.containsKey("password")) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "the worker at " + base + " requires a login",
+                    "the " + server.name + " at " + base + " requires a login",
                     "add --command-config with a client.properties, such as the one in DIR/security");
         }
         return "Basic "
@@ -171,8 +173,7 @@ final class RestApi {
         } catch (JsonProcessingException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    base + " does not respond like Kafka Connect (status " + status + ")",
-                    "check --connect");
+                    base + " does not respond like a " + server.name + " (status " + status + ")", "check " + server.option);
         }
         if (status < BAD_REQUEST) {
             return body;
@@ -180,14 +181,10 @@ final class RestApi {
         ExitCode code = switch (status) {
             case BAD_REQUEST -> ExitCode.USAGE;
             case NOT_FOUND -> ExitCode.NOT_FOUND;
-            case REBALANCING -> ExitCode.CONFLICT;
+            case CONFLICT -> ExitCode.CONFLICT;
             default -> ExitCode.FAILED;
         };
-        throw new CommandFailure(
-                code,
-                PluginErrors.of(body.path("message")
-                        .asText("status " + status + " from " + base)
-                        .replace('\n', ' ')),
-                "");
+        String message = server.message.apply(body);
+        throw new CommandFailure(code, message.isEmpty() ? "status " + status + " from " + base : message, "");
     }
 }

@@ -1,0 +1,223 @@
+package io.splashdam.app.letters;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.app.rest.RestApi;
+import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Json;
+import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.Progress;
+import io.splashdam.shell.Table;
+import io.splashdam.shell.Terminal;
+import io.splashdam.shell.Words;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Implements {@code splashdam dead-letters}. The console does the work, so that both handle each letter only once. */
+@Command(
+        name = "dead-letters",
+        sortOptions = false,
+        description = "List, replay or dismiss dead letters, through the console of a running broker.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  splashdam dead-letters --list",
+            "  splashdam dead-letters --replay orders-dead             # shows where the letters would go",
+            "  splashdam dead-letters --replay orders-dead --execute",
+            "  splashdam dead-letters --dismiss orders-dead --error 3f2a91c0 --execute --console 10.0.0.1:9644"
+        })
+public final class DeadLettersCommand implements Callable<Integer> {
+    private static final int UNAVAILABLE = 503;
+    private static final int ID_CHARS = 8;
+    private static final String DEFAULT_ADDRESS = "127.0.0.1:" + ConsoleConfig.DEFAULT_PORT;
+    private static final RestApi.Server CONSOLE = new RestApi.Server(
+            "console",
+            "--console",
+            "splashdam broker",
+            response -> response.statusCode() == UNAVAILABLE,
+            body -> body.path("error").asText());
+
+    private final Terminal terminal;
+
+    @ArgGroup(multiplicity = "1")
+    private Action action = new Action();
+
+    /** Exactly one of these is given. */
+    static final class Action {
+        @Option(names = "--list", description = "Show the open dead letters of all topics, grouped by their errors.")
+        boolean isListing;
+
+        @Option(
+                names = "--replay",
+                paramLabel = "TOPIC",
+                description = "Pass the letters of a retry to its step again, and append others to their original topics.")
+        @Nullable String replay;
+
+        @Option(names = "--dismiss", paramLabel = "TOPIC", description = "Mark the letters as handled. They stay in the topic.")
+        @Nullable String dismiss;
+    }
+
+    @Option(names = "--error", paramLabel = "ID", description = "Select only the letters with this error of --list.")
+    private String error = "";
+
+    @Option(names = "--unverified", description = "Also replay letters whose original records have been deleted.")
+    private boolean isUnverified;
+
+    @Option(names = "--execute", description = "Replay or dismiss the letters. Without it, they are only shown.")
+    private boolean isExecuting;
+
+    @Option(
+            names = "--console",
+            paramLabel = "HOST:PORT",
+            description = "The address or URL of a console, which `broker` and `run` print (default: ${DEFAULT-VALUE}).")
+    private String address = DEFAULT_ADDRESS;
+
+    @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description = "A client.properties with the login and the trusted certificates (default: SPLASHDAM_COMMAND_CONFIG).")
+    private @Nullable Path clientFile;
+
+    @Option(names = "--timeout-ms", paramLabel = "MS", description = "Maximum time to wait for a response (default: ${DEFAULT-VALUE}).")
+    private int timeoutMs = 60_000;
+
+    @Mixin
+    private final OutputOptions output = new OutputOptions();
+
+    /** Holds the letters of a topic that have the same error, as the console describes them. */
+    private record Group(JsonNode topic, JsonNode letters) {
+        String cause(String field) {
+            return letters.path("cause").path(field).asText();
+        }
+
+        Row row() {
+            String step = cause("step").replaceFirst("-store$", "");
+            String exception = cause("exception").substring(cause("exception").lastIndexOf('.') + 1);
+            return new Row(
+                    topic.path("topic").asText(),
+                    letters.path("id").asText().substring(0, ID_CHARS),
+                    letters.path("count").asInt(),
+                    !cause("obstacle").isEmpty() ? "" : step.isEmpty() ? "topic " + cause("topic") : "retry " + step,
+                    // Whoever can write a letter chooses this text.
+                    (exception + ": " + cause("message")).replaceAll("^: |: $|\\p{Cntrl}", ""));
+        }
+    }
+
+    record Row(String topic, String error, int letters, String replaysTo, String cause) {}
+
+    /** @param refused the numbers of the letters that stay open, by reason */
+    record Result(long handled, Map<String, Long> refused) {}
+
+    /** Creates the command. */
+    public DeadLettersCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        if (timeoutMs < 1) {
+            throw CommandFailure.usage("--timeout-ms " + timeoutMs + " is too small", "it must be at least 1");
+        }
+        var api = new RestApi(CONSOLE, address, new ConnectOptions().withFile(clientFile).clientConfig(Map.of()), timeoutMs);
+        List<Group> groups = select(api);
+        if (action.isListing || !isExecuting) {
+            show(groups);
+            return ExitCode.OK.number();
+        }
+        Result result = handle(api, groups);
+        terminal.out()
+                .println(
+                        output.isJson()
+                                ? Json.line(result)
+                                : (action.replay != null ? "replayed " : "dismissed ") + Words.count(result.handled, "dead letter"));
+        result.refused.forEach((reason, count) -> terminal.err().println(count + " not replayed: " + reason));
+        return (result.refused.isEmpty() ? ExitCode.OK : ExitCode.FAILED).number();
+    }
+
+    private List<Group> select(RestApi api) {
+        JsonNode errors = api.repeat(() -> api.get("/api/errors"), all -> all.path("problem").asText().isEmpty());
+        String wanted = action.replay != null ? action.replay : action.dismiss;
+        List<Group> groups = new ArrayList<>();
+        boolean isFound = action.isListing;
+        warn(errors.path("problem").asText());
+        for (JsonNode topic : errors.path("topics")) {
+            if (action.isListing || topic.path("topic").asText().equals(wanted)) {
+                isFound = true;
+                topic.path("groups").forEach(letters -> groups.add(new Group(topic, letters)));
+                warn(topic.path("problem").asText());
+                long more = topic.path("unexamined").asLong();
+                warn(more == 0 ? "" : "Up to " + more + " more letters of " + topic.path("topic").asText() + " are not listed yet; repeat the command.");
+            }
+        }
+        groups.removeIf(group -> !group.letters.path("id").asText().startsWith(error));
+        if (!isFound || (groups.isEmpty() && !error.isEmpty())) {
+            throw CommandFailure.notFound(
+                    isFound ? "no open dead letter has the error " + error : "no dead letters were found in topic " + wanted,
+                    "`splashdam dead-letters --list` shows the open ones");
+        }
+        return groups;
+    }
+
+    private void warn(String text) {
+        if (!text.isEmpty()) {
+            terminal.err().println(text);
+        }
+    }
+
+    private void show(List<Group> groups) {
+        List<Row> rows = groups.stream().map(Group::row).toList();
+        if (output.isJson()) {
+            terminal.out().println(Json.line(rows));
+            return;
+        }
+        var table = new Table("TOPIC", "ERROR", "LETTERS", "REPLAYS TO", "CAUSE");
+        rows.forEach(row -> table.row(row.topic, row.error, row.letters, row.replaysTo, row.cause));
+        table.print(terminal.out());
+        if (action.replay != null) {
+            warn("All readers of a topic receive its letters again; of a retry, only that step does. The letters keep their"
+                    + " timestamps, so they are late for windows that have closed.");
+        }
+        warn(action.isListing ? "" : "Nothing has been changed. Add --execute.");
+    }
+
+    private Result handle(RestApi api, List<Group> groups) {
+        var progress = new Progress(terminal);
+        Map<String, Long> refused = new TreeMap<>();
+        long handled = 0;
+        for (Group group : groups) {
+            if (action.replay != null && !group.cause("obstacle").isEmpty()) {
+                refused.merge(group.cause("obstacle"), group.letters.path("count").asLong(), Long::sum);
+                continue;
+            }
+            String path = "/api/errors/" + RestApi.encode(group.row().topic) + (action.replay != null ? "/replay" : "/dismiss");
+            Map<String, Object> request = new HashMap<>(Map.of(
+                    "topicId", group.topic.path("topicId"),
+                    "ends", group.topic.path("ends"),
+                    "group", group.letters.path("id"),
+                    "unverified", isUnverified));
+            JsonNode done;
+            do {
+                done = api.send("POST", path, request);
+                request.put("next", done.path("next"));
+                handled += done.path("count").asLong();
+                done.path("refused").properties().forEach(each -> refused.merge(each.getKey(), each.getValue().asLong(), Long::sum));
+                refused.merge("The original records have been deleted; add --unverified.", done.path("unverified").asLong(), Long::sum);
+                String line = Words.count(handled, "dead letter") + " done";
+                progress.print(() -> line);
+            } while (done.hasNonNull("next"));
+        }
+        refused.values().removeIf(count -> count == 0);
+        return new Result(handled, refused);
+    }
+}

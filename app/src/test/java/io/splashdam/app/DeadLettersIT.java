@@ -1,0 +1,202 @@
+package io.splashdam.app;
+
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.Retry;
+import io.splashdam.streams.serde.JsonSerde;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A service is down until its records are dead letters, and then they are replayed. */
+class DeadLettersIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Serde<Order> ORDERS = JsonSerde.of(Order.class);
+
+    @TempDir
+    Path directory;
+
+    private Splashdam broker;
+    private String bootstrap;
+    private String console;
+    private int starts;
+    private volatile boolean isDown = true;
+    private final Map<Order, Set<String>> ids = new ConcurrentHashMap<>();
+
+    public record Order(String customer, int cents) {}
+
+    @BeforeEach
+    void open() {
+        broker = Splashdam.open(directory.resolve("data"));
+        bootstrap = broker.listen(0);
+        console = broker.console(0).toString();
+        Stream.of("orders", "dead", "seen", "sums").forEach(topic -> broker.client().createTopic(topic, 3, Map.of()));
+    }
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    /** Each order is charged in two parts. Every start has to restore its stores. */
+    private KafkaStreams start(String exchange) {
+        var builder = new StreamsBuilder();
+        KStream<String, Order> orders = builder.stream("orders", Consumed.with(Serdes.String(), ORDERS))
+                .selectKey((key, order) -> order.customer())
+                .repartition(Repartitioned.with(Serdes.String(), ORDERS).withName("customers"));
+        orders.groupByKey().count(Materialized.as("seen")).toStream().mapValues(count -> "" + count).to("seen");
+        orders.flatMapValues(order -> List.of(order, new Order(order.customer(), order.cents() + 10_000)))
+                .retry(Retry.after(Duration.ofMillis(1)).withDeadLetters("dead"), Held.with(Serdes.String(), ORDERS).withName("charge"))
+                .mapAsync((key, order, call) -> charge(order, call.id()), Async.unordered().withRetries(0))
+                .groupByKey(Grouped.with(Serdes.String(), Serdes.String()))
+                .reduce((a, b) -> "" + (Long.parseLong(a) + Long.parseLong(b)), Materialized.as("sums"))
+                .toStream()
+                .to("sums");
+        StreamsConfig config = StreamsConfig.of("shop")
+                .with("state.dir", directory.resolve("state-" + starts++))
+                .with("default.key.serde", Serdes.StringSerde.class)
+                .with("default.value.serde", Serdes.StringSerde.class)
+                .with("exchange", exchange);
+        var application = new KafkaStreams(
+                builder.build(), config, exchange.equals("local") ? Embedded.on(broker) : KafkaCluster.at(bootstrap, Map.of()));
+        application.start();
+        return application;
+    }
+
+    private CompletableFuture<String> charge(Order order, String id) {
+        ids.computeIfAbsent(order, any -> ConcurrentHashMap.newKeySet()).add(id);
+        return isDown
+                ? CompletableFuture.failedFuture(new IOException("no route"))
+                : CompletableFuture.completedFuture("" + order.cents());
+    }
+
+    private void produce(int count) {
+        String lines = IntStream.range(0, count)
+                .mapToObj(i -> "k" + i + "={ \"cents\": " + i + ", \"customer\": \"c" + i % 7 + "\" }\n")
+                .collect(Collectors.joining());
+        assertThat(CommandRun.withInput(lines, "produce", "--bootstrap", bootstrap, "--topic", "orders", "--key-separator", "=").err())
+                .doesNotContain("error");
+    }
+
+    private long total(String topic) {
+        Map<String, Long> last = new HashMap<>();
+        CommandRun.of("consume", "--bootstrap", bootstrap, "--topic", topic, "--from-beginning", "-e", "-f", "%k %s\\n")
+                .out()
+                .lines()
+                .forEach(line -> last.put(line.split(" ")[0], Long.valueOf(line.split(" ")[1])));
+        return last.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private CommandRun letters(String... arguments) {
+        return CommandRun.of(Stream.concat(Stream.of("dead-letters", "--console", console), Stream.of(arguments))
+                .toArray(String[]::new));
+    }
+
+    private void awaitLetters(int count) {
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(letters("--list", "-o", "json").out()).contains("\"letters\":" + count + ","));
+    }
+
+    private void run(String exchange) throws InterruptedException {
+        try (KafkaStreams application = start(exchange)) {
+            assertThat(application.awaitCaughtUp(TIMEOUT)).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"local", "packed"})
+    void lettersEnterTheirStepOnce(String exchange) throws InterruptedException {
+        produce(600);
+        try (KafkaStreams application = start(exchange)) {
+            awaitLetters(1_200);
+            assertThat(letters("--replay", "dead").out()).contains("retry shop-charge", "no route");
+            assertThat(letters("--replay", "dead", "--execute").out()).contains("replayed 1200 dead letters");
+            awaitLetters(1_200);
+        }
+        isDown = false;
+        assertThat(letters("--replay", "dead", "--execute").out()).contains("replayed 1200 dead letters");
+        assertThat(letters("--replay", "dead", "--execute").out()).contains("replayed 0 dead letters");
+
+        for (int run = 0; run < 2; run++) {
+            run(exchange);
+            assertThat(total("sums")).isEqualTo(599 * 600 + 600 * 10_000);
+            assertThat(total("seen")).isEqualTo(600);
+        }
+        assertThat(ids.values()).hasSize(1_200).allMatch(ofOrder -> ofOrder.size() == 1).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aResetDoesNotRepeatAReplay() throws InterruptedException {
+        produce(1);
+        try (KafkaStreams application = start("local")) {
+            awaitLetters(2);
+            isDown = false;
+            letters("--replay", "dead", "--execute");
+            assertThat(application.awaitCaughtUp(TIMEOUT)).isTrue();
+        }
+        assertThat(total("sums")).isEqualTo(10_000);
+
+        CommandRun reset = CommandRun.of("reset", "--application-id", "shop", "--bootstrap", bootstrap, "--execute");
+        assertThat(reset.out() + reset.err()).contains("shop-charge-store-replay");
+        run("local");
+        assertThat(total("sums")).isEqualTo(10_000);
+    }
+
+    @Test
+    void anUnreadableLetterBecomesALetterAgain() throws InterruptedException {
+        run("local");
+        byte[] value = "no order".getBytes(UTF_8);
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", bootstrap), Serdes.ByteArray().serializer(), Serdes.ByteArray().serializer())) {
+            var letter = new ProducerRecord<byte[], byte[]>("dead", value);
+            letter.headers()
+                    .add("__streams.errors.exception", value)
+                    .add("splashdam.retry.origin", value)
+                    .add("splashdam.retry.step", "shop-charge-store/2".getBytes(UTF_8));
+            var unused = producer.send(letter);
+        }
+        awaitLetters(1);
+        letters("--replay", "dead", "--execute");
+
+        run("local");
+        awaitLetters(1);
+        assertThat(CommandRun.of("consume", "--bootstrap", bootstrap, "--topic", "dead", "--from-beginning", "-e").out())
+                .isEqualTo("no order\nno order\n");
+        assertThat(letters("--dismiss", "dead", "--error", "x").exitCode()).isEqualTo(3);
+        assertThat(letters("--dismiss", "dead", "--execute").out()).contains("dismissed 1 dead letter");
+    }
+}

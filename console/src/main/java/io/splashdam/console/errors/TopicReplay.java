@@ -1,0 +1,98 @@
+package io.splashdam.console.errors;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.record.RowBlock;
+import io.splashdam.console.messages.NewRecord;
+import io.splashdam.console.read.BlockRows;
+import io.splashdam.console.read.Outcome;
+import io.splashdam.console.read.TopicReader;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends dead letters to their original topic. A letter does not always hold the record that was read from there: a join
+ * keeps what it has received from earlier operators. So each letter is compared with the original record, which also
+ * provides the headers and the timestamp.
+ */
+final class TopicReplay extends Replay {
+    private final TopicReader originals;
+
+    /** @param rows null unless the record is a block */
+    private record Original(NewRecord record, Outcome outcome, @Nullable List<RowBlock.Row> rows) {}
+
+    TopicReplay(Broker broker, TopicReader letters, TopicImage target, Selection selection) {
+        super(broker, letters, target, selection);
+        // The pauses of the other reader cover the work of both.
+        this.originals = new TopicReader(broker, target, () -> {});
+    }
+
+    @Override
+    int partition(Letter letter) {
+        return letter.originalPartition();
+    }
+
+    @Override
+    @Nullable NewRecord prepare(Letter letter, NewRecord dead) {
+        if (letter.originalPartition() >= target.partitions()) {
+            return refuse("The original partition does not exist.");
+        }
+        Original found = original(letter, dead);
+        if (found != null && found.outcome().isUncommitted()) {
+            return refuse("The transaction of the original message was aborted or is still open.");
+        }
+        NewRecord original = found == null ? null : found.record();
+        if (original == null && !Boolean.TRUE.equals(selection.unverified())) {
+            return leaveUnverified();
+        }
+        if (original == null ? dead.key() == null && dead.value() == null : !hasSameContent(dead, original)) {
+            return refuse(
+                    "The dead letter does not hold the original message, but probably what an operator made of it."
+                            + " Republish the original message instead.");
+        }
+        // With the timestamp of a deleted record, retention could delete the new one before it is read.
+        return new NewRecord(
+                original == null || original.timestampMs() < 0 ? broker.clock().millis() : original.timestampMs(),
+                dead.key(),
+                value(dead),
+                original == null ? Failure.withoutOwn(dead.headers()) : original.headers());
+    }
+
+    /** The offset of a row is derived from that of its block. The exchange may have changed, so both meanings are tried. */
+    private @Nullable Original original(Letter letter, NewRecord dead) {
+        long offset = letter.originalOffset();
+        Original found = find(letter, offset);
+        if (!BlockRows.mayBeIn(target.name())
+                || offset < 0
+                || (found != null && hasSameContent(dead, found.record()))) {
+            return found;
+        }
+        Original block = find(letter, offset / RowBlock.MAX_ROWS);
+        int index = (int) (offset % RowBlock.MAX_ROWS);
+        if (block != null) {
+            List<RowBlock.Row> rows = block.rows();
+            if (rows != null && index < rows.size()) {
+                RowBlock.Row row = rows.get(index);
+                return new Original(
+                        new NewRecord(row.timestampMs(), row.key(), row.value(), row.headers()), block.outcome(), null);
+            }
+            // A replayed record counts as a block with one row.
+            if (index == 0 && hasSameContent(dead, block.record())) {
+                return block;
+            }
+        }
+        return found == null || found.rows() != null ? null : found;
+    }
+
+    private @Nullable Original find(Letter letter, long offset) {
+        return originals.find(
+                letter.originalPartition(),
+                offset,
+                (record, outcome) -> new Original(NewRecord.copyOf(record), outcome, BlockRows.of(record)));
+    }
+
+    private static boolean hasSameContent(NewRecord a, NewRecord b) {
+        return Arrays.equals(a.key(), b.key()) && Arrays.equals(a.value(), b.value());
+    }
+}

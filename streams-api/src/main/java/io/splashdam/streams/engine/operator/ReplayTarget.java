@@ -1,0 +1,31 @@
+package io.splashdam.streams.engine.operator;
+
+import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** Takes back the dead letters of one step in one task when a user replays them (ADR 103). Owned by the task's thread. */
+public interface ReplayTarget {
+    /** Appended to the name of a step, gives the topic of its replays. */
+    String TOPIC_SUFFIX = "-replay";
+
+    /**
+     * Identifies the next record in the topic of the replays of a step.
+     *
+     * @param step the name of the step's changelog, without {@code -changelog}
+     * @param topicId empty if nothing has been read yet
+     */
+    record Cursor(String step, String topicId, long offset) {}
+
+    /** Holds a dead letter as its topic had it, without the headers that describe the failure. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Letter(long timestampMs, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {}
+
+    Cursor cursor();
+
+    /** Stores the letters that lie between {@link #cursor} and {@code next}. Both belong to the next commit. */
+    void replay(List<Letter> letters, Cursor next);
+
+    /** Returns true if a stored record is due, and has not been passed to the step yet. */
+    boolean hasDueRecords();
+}
