@@ -1,5 +1,9 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Retry;
+import io.splashdam.streams.kstream.Consumed;
 import static io.splashdam.streams.Rig.catchUp;
 import static io.splashdam.streams.Rig.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -131,6 +135,41 @@ class OpenCallsIT {
         slowAnswer.complete("slow!");
         catchUp(rig.start(Mode.EMBEDDED, this::joinBehindCall));
         assertThat(rig.lines.values("out")).containsExactly("slow!1", "fast!2");
+    }
+
+    private void sumsBehindRetriedCall(StreamsBuilder builder, boolean hasWatermarks) {
+        Consumed<String, String> consumed = Consumed.with(Serdes.String(), Serdes.String());
+        builder.stream("in", hasWatermarks ? consumed.withWatermarks(Watermarks.outOfOrderness(Duration.ZERO)) : consumed)
+                .retry(Retry.after(Duration.ofMillis(300)))
+                .mapAsync(
+                        (key, value, call) -> value.equals("slow") && call.headers().lastHeader("splashdam.retry.attempt") == null
+                                ? CompletableFuture.<String>failedFuture(new IllegalStateException("503"))
+                                : ask(key, value, call),
+                        Async.unordered().withTimeout(FOR_EVER).withRetries(0))
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(100)))
+                .count()
+                .toStream((window, count) -> "k")
+                .mapValues(count -> "" + count)
+                .to("out");
+    }
+
+    /** The record of 10 has left the retry, and must keep its window open from within the stored call. */
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "MEMBER, false", "MEMBER, true"})
+    void retriedCallBeforeAWindowStopsNoCommitAndIsNotLateAfterACrash(Mode mode, boolean hasWatermarks) throws Exception {
+        rig.lines.writeByKey("in", "k", "slow", 10);
+        rig.lines.writeByKey("in", "k", "early", 20);
+        KafkaStreams first = rig.start(mode, builder -> sumsBehindRetriedCall(builder, hasWatermarks));
+        eventually(() -> assertThat(asked).contains("slow"));
+        rig.lines.writeByKey("in", "k", "later", 500);
+        rig.lines.writeByKey("in", "k", "last", 900);
+        awaitCommitted("in", 4);
+        crash(first);
+
+        slowAnswer.complete("slow!");
+        catchUp(rig.start(mode, builder -> sumsBehindRetriedCall(builder, hasWatermarks)));
+        eventually(() -> assertThat(rig.lines.values("out")).containsOnlyOnce("2").endsWith("1", "1"));
     }
 
     @Test

@@ -54,7 +54,7 @@ public final class WaitingRecords {
     private long generation;
 
     /** Describes the stored records. Offsets are committed with it, because they are ahead of these records. */
-    public record Summary(long generation, int layout, boolean isOrdered) {}
+    public record Summary(long generation, int layout, boolean isOrdered, long heldMs) {}
 
     private @Nullable Summary summary;
 
@@ -225,6 +225,7 @@ public final class WaitingRecords {
     /** Continues from the summary of the last commit. */
     public void resume(Summary committed) {
         summary = committed;
+        sequencer.resumeHold(committed.heldMs);
         generation = Math.max(generation, committed.generation);
     }
 
@@ -299,7 +300,7 @@ public final class WaitingRecords {
                 : entries.stream()
                         .filter(entry -> !entry.serialize())
                         .findFirst()
-                        .map(entry -> "a record at " + entry.place.id + " is too large or has no serde")
+                        .map(entry -> "a record at " + entry.place.id + (entry.place.isStorable ? " is too large or has no serde; pass serdes to mapAsync with Held.with" : " waits before a table that expires rows or is restored from its topic"))
                         .orElse("");
     }
 
@@ -324,7 +325,7 @@ public final class WaitingRecords {
         generation += entries.iterator().next().bornIn >= generation ? 1 : 0;
         int layout =
                 entries.stream().mapToInt(entry -> entry.place.layout).max().orElseThrow();
-        summary = new Summary(generation, layout, entriesInQueues > 0);
+        summary = new Summary(generation, layout, entriesInQueues > 0, sequencer.heldMs());
         return true;
     }
 

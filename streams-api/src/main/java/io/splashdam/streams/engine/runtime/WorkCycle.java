@@ -131,7 +131,7 @@ final class WorkCycle {
         if (isAwaiting && !hasWarned && clock.millis() - awaitingSinceMs >= WARN_AFTER_MS) {
             hasWarned = true;
             log.warn(
-                    "Commits wait for the calls of mapAsync, because {}. Pass serdes to mapAsync with Held.with, or keep the"
+                    "Commits wait for the calls of mapAsync, because {}. Until that changes, keep the"
                             + " time of all attempts of a call below transaction.timeout.ms; see docs/operators.md",
                     engine.commitObstacle());
         }

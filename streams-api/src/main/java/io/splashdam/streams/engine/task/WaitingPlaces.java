@@ -31,7 +31,7 @@ final class WaitingPlaces {
     private final CallStages stages;
     private final int layoutOfCalls;
     private final int layoutOfEdges;
-    private final boolean dependsOnTime;
+    private final boolean hasExpiry;
     private final @Nullable Serde<?> defaultKeySerde;
     private final @Nullable Serde<?> defaultValueSerde;
 
@@ -40,8 +40,7 @@ final class WaitingPlaces {
         this.part = part;
         this.task = new TaskId(part.id(), partition);
         this.environment = environment;
-        this.dependsOnTime = environment.order().plan().isTimed(part.id())
-                || topology.subTopologies().stream()
+        this.hasExpiry = topology.subTopologies().stream()
                         .flatMap(each -> each.stores().stream())
                         .anyMatch(store -> store.shape().isExpiring());
         this.defaultKeySerde =
@@ -116,12 +115,9 @@ final class WaitingPlaces {
         return from < to ? environment.order().sequencer().gate(from, to) : null;
     }
 
-    /**
-     * Time needs empty queues at each commit: holds end only while no record waits, and the deletions of expired rows enter
-     * the queues during the flush.
-     */
+    /** The deletions of expired rows enter the queues during the flush. */
     private boolean isStorable(Sequencer.@Nullable Gate gate) {
-        return !environment.commitsEachRecord() && (gate == null || !dependsOnTime);
+        return !environment.commitsEachRecord() && (gate == null || !hasExpiry);
     }
 
     /** Such a table would be restored with the rows that still wait. */

@@ -31,18 +31,28 @@ public final class Sequencer {
 
     private int waiting;
     private long lastNumber;
-    private boolean isReleasing;
+    private int waitingWatermarks;
+
+    /** Grows when all records that waited at its last increase, and their results, have passed all operators. */
+    private long epoch;
+
+    private int waitingFromLastEpoch;
+    private @Nullable Ticket releasing;
+    private final List<DelayedHold> holds = new ArrayList<>();
+    private long resumedHeldMs = WatermarkInput.NONE;
     private Runnable afterRelease = () -> {};
 
     /** The place of a record in a queue. */
     public static final class Ticket {
         private final Position position;
         private final int stage;
+        private final long epoch;
         private int queue;
         private long number;
         private @Nullable Runnable action;
 
-        private Ticket(Position position, int stage) {
+        private Ticket(Position position, int stage, long epoch) {
+            this.epoch = epoch;
             this.position = position;
             this.stage = stage;
         }
@@ -89,10 +99,20 @@ public final class Sequencer {
 
         /** Reserves a place in the queue of this gate that is closest to the one with this index. */
         public Ticket reserve(int queue) {
-            Ticket ticket = new Ticket(nextChild().copy(), to);
+            Ticket ticket = new Ticket(nextChild().copy(), to, releasing == null ? epoch : releasing.epoch);
+            waitingFromLastEpoch += ticket.epoch < epoch ? 1 : 0;
             enqueue(ticket, Math.max(from, Math.min(queue, to - 1)));
             waiting++;
             return ticket;
+        }
+
+        /** Lets a watermark wait behind the records. A commit need not store it, because a restart finds it again. */
+        void reserveForWatermark(Runnable whenDue) {
+            waitingWatermarks++;
+            reserve().complete(() -> {
+                waitingWatermarks--;
+                whenDue.run();
+            });
         }
 
         /** Runs an action now, or behind the records that wait. */
@@ -103,6 +123,55 @@ public final class Sequencer {
                 reserve().complete(action);
             }
         }
+    }
+
+    /**
+     * Keeps a hold until the records that it has released have passed all operators. If a retry passes the record of 12:00
+     * to a call, later windows stay at 12:00 although the retry no longer has that record.
+     */
+    final class DelayedHold {
+        private boolean isKnown;
+        private long seenEpoch;
+        private long latestMs;
+        private long inEpochMs;
+        private long inLastEpochMs;
+
+        /** Returns the hold that applies, given the present one. Called between records. */
+        long of(long heldMs) {
+            if (!isKnown || isSettled()) {
+                latestMs = isSettled() ? heldMs : resumedHeldMs;
+                inEpochMs = latestMs;
+                inLastEpochMs = latestMs;
+                isKnown = true;
+            } else if (seenEpoch != epoch) {
+                inLastEpochMs = seenEpoch + 1 == epoch ? inEpochMs : latestMs;
+                inEpochMs = latestMs;
+            }
+            seenEpoch = epoch;
+            latestMs = heldMs;
+            inEpochMs = Math.min(inEpochMs, heldMs);
+            return heldMs();
+        }
+
+        private long heldMs() {
+            return isKnown ? Math.min(inEpochMs, inLastEpochMs) : resumedHeldMs;
+        }
+    }
+
+    DelayedHold addHold() {
+        DelayedHold hold = new DelayedHold();
+        holds.add(hold);
+        return hold;
+    }
+
+    /** Returns the oldest of all holds that apply, for a commit that stores records. */
+    public long heldMs() {
+        return holds.stream().mapToLong(DelayedHold::heldMs).reduce(HeldTimes.NOTHING, Math::min);
+    }
+
+    /** Sets the {@link #heldMs} that applies to the records that an earlier run has stored. */
+    public void resumeHold(long heldMs) {
+        resumedHeldMs = heldMs;
     }
 
     /** Returns a gate. It is always open unless {@code to} is the later stage. */
@@ -174,23 +243,29 @@ public final class Sequencer {
                 hasReleased = true;
                 if (areEmpty(i + 1, first.stage)) {
                     waiting--;
+                    waitingFromLastEpoch -= first.epoch < epoch ? 1 : 0;
                     begin(first.position);
-                    run(first.action);
+                    run(first, first.action);
                 } else {
                     enqueue(first, i + 1);
                 }
             }
         }
+        if (waitingFromLastEpoch == 0 && releasing == null) {
+            epoch++;
+            waitingFromLastEpoch = waiting;
+        }
         return hasReleased;
     }
 
-    private void run(Runnable action) {
-        isReleasing = true;
+    private void run(Ticket ticket, Runnable action) {
+        Ticket outer = releasing;
+        releasing = ticket;
         try {
             action.run();
             afterRelease.run();
         } finally {
-            isReleasing = false;
+            releasing = outer;
         }
     }
 
@@ -200,8 +275,8 @@ public final class Sequencer {
     }
 
     /** Returns true if all records so far have passed all operators. */
-    boolean isSettled() {
-        return waiting == 0 && !isReleasing;
+    private boolean isSettled() {
+        return waiting == 0 && releasing == null;
     }
 
     private boolean areEmpty(int from, int to) {
@@ -222,9 +297,9 @@ public final class Sequencer {
         return waiting == 0;
     }
 
-    /** Returns the number of tickets in all queues. */
+    /** Returns the number of tickets in all queues, without those of watermarks. */
     public int waiting() {
-        return waiting;
+        return waiting - waitingWatermarks;
     }
 
     public boolean isFull() {

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.time;
 
+import org.jspecify.annotations.Nullable;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.time.Sequencer.DelayedHold;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
@@ -31,7 +34,6 @@ public final class TaskClock {
     private final Map<String, EventClock> clocks = new HashMap<>();
     private final List<Step> upstreamFirst = new ArrayList<>();
     private final CombinedWatermark inputs = new CombinedWatermark();
-    private final Sequencer sequencer;
     private final boolean usesWatermarks;
     private final long boundMs;
     private long watermarkMs = WatermarkInput.NONE;
@@ -47,10 +49,11 @@ public final class TaskClock {
     }
 
     /**
-     * @param isAwaited true if a later node waits for the records that this one holds
+     * @param before null unless the node is a source
+     * @param own null unless a later node waits for the records that this one holds
      * @param hasTime true if the node has a store or timers
      */
-    private record Step(EventClock clock, Stage stage, boolean isAwaited, boolean hasTime) {}
+    private record Step(EventClock clock, Stage stage, @Nullable DelayedHold before, @Nullable DelayedHold own, boolean hasTime) {}
 
     private static final class Stage {
         final Sequencer.Gate gate;
@@ -63,7 +66,6 @@ public final class TaskClock {
 
     /** @param isFuture returns true for a timestamp that must not advance the time */
     public TaskClock(SubTopology part, OrderPlan plan, Sequencer sequencer, LongPredicate isFuture) {
-        this.sequencer = sequencer;
         this.boundMs = plan.watermarkBoundMs(part.id());
         this.usesWatermarks = boundMs >= 0;
         part.nodes().forEach(node -> clocks.put(node.name(), new EventClock(node.name(), usesWatermarks, isFuture)));
@@ -87,7 +89,7 @@ public final class TaskClock {
                     node != null && (!node.stores().isEmpty() || node.operator().isCustom());
             Stage stage = byNumber.computeIfAbsent(
                     plan.stages(part.id()).of(clock.node), number -> new Stage(sequencer.gate(0, number)));
-            upstreamFirst.add(new Step(clock, stage, isAwaited, hasTime));
+            upstreamFirst.add(new Step(clock, stage, nodes.get(clock.node) instanceof SourceNode ? sequencer.addHold() : null, isAwaited ? sequencer.addHold() : null, hasTime));
         }
         stages.addAll(byNumber.values());
     }
@@ -141,7 +143,7 @@ public final class TaskClock {
 
     /** Returns true if the watermark may release records that a later node waits for. */
     boolean releasesAwaited() {
-        return usesWatermarks && upstreamFirst.stream().anyMatch(step -> step.isAwaited && step.hasTime);
+        return usesWatermarks && upstreamFirst.stream().anyMatch(step -> step.own != null && step.hasTime);
     }
 
     /** Returns true if time advances with watermarks, and false if it advances with the timestamps of the records. */
@@ -169,7 +171,7 @@ public final class TaskClock {
     }
 
     /**
-     * Advances the clocks as far as the inputs allow. While records wait for asynchronous calls, no hold ends.
+     * Advances the clocks as far as the inputs allow.
      *
      * @param logicalTimeMs that of the next record, which the watermark must not overtake
      * @return true if records were forwarded
@@ -188,7 +190,7 @@ public final class TaskClock {
                 hasForwarded |= advanceNodes(receiver);
             } else {
                 // The nodes advance after each release.
-                stage.gate.reserve().complete(() -> stage.watermarkMs = nextMs);
+                stage.gate.reserveForWatermark(() -> stage.watermarkMs = nextMs);
             }
         }
         return hasForwarded;
@@ -199,21 +201,22 @@ public final class TaskClock {
         long leastMs = watermarkMs;
         for (int i = 0; i < upstreamFirst.size(); i++) {
             Step step = upstreamFirst.get(i);
-            hasForwarded |= advance(step, sequencer.isSettled(), receiver);
+            hasForwarded |= advance(step, receiver);
             leastMs = step.hasTime ? Math.min(leastMs, step.clock.timeMs) : leastMs;
         }
         earliestMs = leastMs;
         return hasForwarded;
     }
 
-    private boolean advance(Step step, boolean mayRise, Receiver receiver) {
+    private boolean advance(Step step, Receiver receiver) {
         EventClock clock = step.clock;
-        long heldMs = mayRise ? HeldTimes.NOTHING : clock.heldBeforeMs;
-        for (int i = 0; i < clock.inputs.size(); i++) {
-            heldMs = Math.min(heldMs, clock.inputs.get(i).heldMs);
-        }
+        long heldMs = HeldTimes.NOTHING;
         for (int i = 0; i < clock.holdsBefore.size(); i++) {
             heldMs = Math.min(heldMs, clock.holdsBefore.get(i).getAsLong());
+        }
+        heldMs = step.before == null ? heldMs : step.before.of(heldMs);
+        for (int i = 0; i < clock.inputs.size(); i++) {
+            heldMs = Math.min(heldMs, clock.inputs.get(i).heldMs);
         }
         clock.heldBeforeMs = heldMs;
         boolean hasForwarded = false;
@@ -223,9 +226,7 @@ public final class TaskClock {
             clock.timeMs = timeMs;
             hasForwarded = receiver.onWatermark(clock.node, timeMs);
         }
-        heldMs = step.isAwaited ? Math.min(heldMs, clock.ownHold.getAsLong()) : heldMs;
-        // What has just been forwarded may now wait for a call.
-        clock.heldMs = sequencer.isSettled() ? heldMs : Math.min(heldMs, clock.heldMs);
+        clock.heldMs = step.own == null ? heldMs : Math.min(heldMs, step.own.of(clock.ownHold.getAsLong()));
         return hasForwarded;
     }
 }

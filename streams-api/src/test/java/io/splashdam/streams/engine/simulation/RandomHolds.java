@@ -228,14 +228,20 @@ final class RandomHolds {
             describe("  delay");
             return in.delayUntil((key, value) -> clock.instant().plusMillis(200L * Values.hash(value, salt, 3)));
         }
-        describe("  retry");
         Set<String> failed = new HashSet<>();
-        return in.retry(Retry.after(Duration.ofMillis(300))).mapValues(value -> {
+        UnaryOperator<String> failsOnce = value -> {
             if (Values.hash(value, salt, 4) == 0 && failed.add(value)) {
                 throw new IllegalStateException("The first attempt fails");
             }
             return value;
-        });
+        };
+        var retried = in.retry(Retry.after(Duration.ofMillis(300)));
+        describe(salt % 2 == 0 ? "  retry" : "  retry of mapAsync");
+        return salt % 2 == 0
+                ? retried.mapValues(value -> failsOnce.apply(value))
+                : retried.mapAsync(
+                        (key, value, call) -> calls.apply(key, value, call).thenApply(any -> failsOnce.apply(value)),
+                        OpenCalls.withRetries(Async.unordered()).retryingOn(e -> !(e instanceof IllegalStateException)));
     }
 
     /** Returns true if watermarks reach the last operator from all its inputs. They do not pass own topics. */
