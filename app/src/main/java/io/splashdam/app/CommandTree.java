@@ -1,6 +1,5 @@
 package io.splashdam.app;
 
-import io.splashdam.app.letters.DeadLettersCommand;
 import io.splashdam.app.acls.AclsCommand;
 import io.splashdam.app.apply.ApplyCommand;
 import io.splashdam.app.backup.BackupCommand;
@@ -17,6 +16,7 @@ import io.splashdam.app.dump.DumpLogCommand;
 import io.splashdam.app.elect.ElectLeadersCommand;
 import io.splashdam.app.groups.GroupsCommand;
 import io.splashdam.app.history.StateChangesCommand;
+import io.splashdam.app.letters.DeadLettersCommand;
 import io.splashdam.app.logdirs.LogDirsCommand;
 import io.splashdam.app.offsets.OffsetsCommand;
 import io.splashdam.app.quotas.QuotasCommand;

@@ -1,7 +1,5 @@
 package io.splashdam.app;
 
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -33,6 +31,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
@@ -64,7 +64,8 @@ class DeadLettersIT {
         broker = Splashdam.open(directory.resolve("data"));
         bootstrap = broker.listen(0);
         console = broker.console(0).toString();
-        Stream.of("orders", "dead", "seen", "sums").forEach(topic -> broker.client().createTopic(topic, 3, Map.of()));
+        Stream.of("orders", "dead", "seen", "sums")
+                .forEach(topic -> broker.client().createTopic(topic, 3, Map.of()));
     }
 
     @AfterEach
@@ -78,10 +79,18 @@ class DeadLettersIT {
         KStream<String, Order> orders = builder.stream("orders", Consumed.with(Serdes.String(), ORDERS))
                 .selectKey((key, order) -> order.customer())
                 .repartition(Repartitioned.with(Serdes.String(), ORDERS).withName("customers"));
-        orders.groupByKey().count(Materialized.as("seen")).toStream().mapValues(count -> "" + count).to("seen");
+        orders.groupByKey()
+                .count(Materialized.as("seen"))
+                .toStream()
+                .mapValues(count -> "" + count)
+                .to("seen");
         orders.flatMapValues(order -> List.of(order, new Order(order.customer(), order.cents() + 10_000)))
-                .retry(Retry.after(Duration.ofMillis(1)).withDeadLetters("dead"), Held.with(Serdes.String(), ORDERS).withName("charge"))
-                .mapAsync((key, order, call) -> charge(order, call.id()), Async.unordered().withRetries(0))
+                .retry(
+                        Retry.after(Duration.ofMillis(1)).withDeadLetters("dead"),
+                        Held.with(Serdes.String(), ORDERS).withName("charge"))
+                .mapAsync(
+                        (key, order, call) -> charge(order, call.id()),
+                        Async.unordered().withRetries(0))
                 .groupByKey(Grouped.with(Serdes.String(), Serdes.String()))
                 .reduce((a, b) -> "" + (Long.parseLong(a) + Long.parseLong(b)), Materialized.as("sums"))
                 .toStream()
@@ -92,7 +101,9 @@ class DeadLettersIT {
                 .with("default.value.serde", Serdes.StringSerde.class)
                 .with("exchange", exchange);
         var application = new KafkaStreams(
-                builder.build(), config, exchange.equals("local") ? Embedded.on(broker) : KafkaCluster.at(bootstrap, Map.of()));
+                builder.build(),
+                config,
+                exchange.equals("local") ? Embedded.on(broker) : KafkaCluster.at(bootstrap, Map.of()));
         application.start();
         return application;
     }
@@ -108,7 +119,9 @@ class DeadLettersIT {
         String lines = IntStream.range(0, count)
                 .mapToObj(i -> "k" + i + "={ \"cents\": " + i + ", \"customer\": \"c" + i % 7 + "\" }\n")
                 .collect(Collectors.joining());
-        assertThat(CommandRun.withInput(lines, "produce", "--bootstrap", bootstrap, "--topic", "orders", "--key-separator", "=").err())
+        assertThat(CommandRun.withInput(
+                                lines, "produce", "--bootstrap", bootstrap, "--topic", "orders", "--key-separator", "=")
+                        .err())
                 .doesNotContain("error");
     }
 
@@ -128,7 +141,8 @@ class DeadLettersIT {
 
     private void awaitLetters(int count) {
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(letters("--list", "-o", "json").out()).contains("\"letters\":" + count + ","));
+                .untilAsserted(
+                        () -> assertThat(letters("--list", "-o", "json").out()).contains("\"letters\":" + count + ","));
     }
 
     private void run(String exchange) throws InterruptedException {
@@ -156,7 +170,10 @@ class DeadLettersIT {
             assertThat(total("sums")).isEqualTo(599 * 600 + 600 * 10_000);
             assertThat(total("seen")).isEqualTo(600);
         }
-        assertThat(ids.values()).hasSize(1_200).allMatch(ofOrder -> ofOrder.size() == 1).doesNotHaveDuplicates();
+        assertThat(ids.values())
+                .hasSize(1_200)
+                .allMatch(ofOrder -> ofOrder.size() == 1)
+                .doesNotHaveDuplicates();
     }
 
     @Test
@@ -181,7 +198,9 @@ class DeadLettersIT {
         run("local");
         byte[] value = "no order".getBytes(UTF_8);
         try (var producer = new KafkaProducer<>(
-                Map.<String, Object>of("bootstrap.servers", bootstrap), Serdes.ByteArray().serializer(), Serdes.ByteArray().serializer())) {
+                Map.<String, Object>of("bootstrap.servers", bootstrap),
+                Serdes.ByteArray().serializer(),
+                Serdes.ByteArray().serializer())) {
             var letter = new ProducerRecord<byte[], byte[]>("dead", value);
             letter.headers()
                     .add("__streams.errors.exception", value)
@@ -194,7 +213,8 @@ class DeadLettersIT {
 
         run("local");
         awaitLetters(1);
-        assertThat(CommandRun.of("consume", "--bootstrap", bootstrap, "--topic", "dead", "--from-beginning", "-e").out())
+        assertThat(CommandRun.of("consume", "--bootstrap", bootstrap, "--topic", "dead", "--from-beginning", "-e")
+                        .out())
                 .isEqualTo("no order\nno order\n");
         assertThat(letters("--dismiss", "dead", "--error", "x").exitCode()).isEqualTo(3);
         assertThat(letters("--dismiss", "dead", "--execute").out()).contains("dismissed 1 dead letter");

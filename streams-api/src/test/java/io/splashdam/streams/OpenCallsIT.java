@@ -1,9 +1,5 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.kstream.Watermarks;
-import io.splashdam.streams.kstream.TimeWindows;
-import io.splashdam.streams.kstream.Retry;
-import io.splashdam.streams.kstream.Consumed;
 import static io.splashdam.streams.Rig.catchUp;
 import static io.splashdam.streams.Rig.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -15,7 +11,11 @@ import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncCall;
+import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.Retry;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -139,12 +139,15 @@ class OpenCallsIT {
 
     private void sumsBehindRetriedCall(StreamsBuilder builder, boolean hasWatermarks) {
         Consumed<String, String> consumed = Consumed.with(Serdes.String(), Serdes.String());
-        builder.stream("in", hasWatermarks ? consumed.withWatermarks(Watermarks.outOfOrderness(Duration.ZERO)) : consumed)
+        builder.stream(
+                        "in",
+                        hasWatermarks ? consumed.withWatermarks(Watermarks.outOfOrderness(Duration.ZERO)) : consumed)
                 .retry(Retry.after(Duration.ofMillis(300)))
                 .mapAsync(
-                        (key, value, call) -> value.equals("slow") && call.headers().lastHeader("splashdam.retry.attempt") == null
-                                ? CompletableFuture.<String>failedFuture(new IllegalStateException("503"))
-                                : ask(key, value, call),
+                        (key, value, call) ->
+                                value.equals("slow") && call.headers().lastHeader("splashdam.retry.attempt") == null
+                                        ? CompletableFuture.<String>failedFuture(new IllegalStateException("503"))
+                                        : ask(key, value, call),
                         Async.unordered().withTimeout(FOR_EVER).withRetries(0))
                 .groupByKey()
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(100)))
@@ -157,7 +160,8 @@ class OpenCallsIT {
     /** The record of 10 has left the retry, and must keep its window open from within the stored call. */
     @ParameterizedTest
     @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "MEMBER, false", "MEMBER, true"})
-    void retriedCallBeforeAWindowStopsNoCommitAndIsNotLateAfterACrash(Mode mode, boolean hasWatermarks) throws Exception {
+    void retriedCallBeforeAWindowStopsNoCommitAndIsNotLateAfterACrash(Mode mode, boolean hasWatermarks)
+            throws Exception {
         rig.lines.writeByKey("in", "k", "slow", 10);
         rig.lines.writeByKey("in", "k", "early", 20);
         KafkaStreams first = rig.start(mode, builder -> sumsBehindRetriedCall(builder, hasWatermarks));
@@ -169,7 +173,8 @@ class OpenCallsIT {
 
         slowAnswer.complete("slow!");
         catchUp(rig.start(mode, builder -> sumsBehindRetriedCall(builder, hasWatermarks)));
-        eventually(() -> assertThat(rig.lines.values("out")).containsOnlyOnce("2").endsWith("1", "1"));
+        eventually(
+                () -> assertThat(rig.lines.values("out")).containsOnlyOnce("2").endsWith("1", "1"));
     }
 
     @Test

@@ -1,12 +1,12 @@
 package io.splashdam.app.connect;
 
-import java.net.http.HttpResponse;
-import io.splashdam.app.rest.RestApi;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.app.rest.RestApi;
 import io.splashdam.connect.plugin.PluginErrors;
 import io.splashdam.connect.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
+import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +30,10 @@ record Connectors(RestApi api) {
                 || (response.statusCode() >= NOT_FOUND
                         && (response.body().contains("rebalance is expected")
                                 || (!response.body().contains("error_code")
-                                        && response.headers().firstValue("Server").orElse("").startsWith("Jetty"))));
+                                        && response.headers()
+                                                .firstValue("Server")
+                                                .orElse("")
+                                                .startsWith("Jetty"))));
     }
 
     /** Nothing shows that a restart has begun, so an earlier failure counts only after this time. */

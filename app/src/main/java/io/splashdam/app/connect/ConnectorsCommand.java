@@ -141,8 +141,11 @@ public final class ConnectorsCommand implements Callable<Integer> {
         } else if (timeoutMs < 1) {
             throw CommandFailure.usage("--timeout-ms " + timeoutMs + " is too small", "it must be at least 1");
         } else {
-            manage(new Connectors(new RestApi(Connectors.WORKER,
-                    address, new ConnectOptions().withFile(clientFile).clientConfig(Map.of()), timeoutMs)));
+            manage(new Connectors(new RestApi(
+                    Connectors.WORKER,
+                    address,
+                    new ConnectOptions().withFile(clientFile).clientConfig(Map.of()),
+                    timeoutMs)));
         }
         return ExitCode.OK.number();
     }

@@ -1,7 +1,7 @@
 package io.splashdam.app.connect;
 
-import io.splashdam.app.rest.RestApi;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.app.rest.RestApi;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.connect.plugin.PluginErrors;
 import io.splashdam.connect.plugin.Secrets;

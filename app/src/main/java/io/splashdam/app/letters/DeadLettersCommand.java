@@ -61,11 +61,17 @@ public final class DeadLettersCommand implements Callable<Integer> {
         @Option(
                 names = "--replay",
                 paramLabel = "TOPIC",
-                description = "Pass the letters of a retry to its step again, and append others to their original topics.")
-        @Nullable String replay;
+                description =
+                        "Pass the letters of a retry to its step again, and append others to their original topics.")
+        @Nullable
+        String replay;
 
-        @Option(names = "--dismiss", paramLabel = "TOPIC", description = "Mark the letters as handled. They stay in the topic.")
-        @Nullable String dismiss;
+        @Option(
+                names = "--dismiss",
+                paramLabel = "TOPIC",
+                description = "Mark the letters as handled. They stay in the topic.")
+        @Nullable
+        String dismiss;
     }
 
     @Option(names = "--error", paramLabel = "ID", description = "Select only the letters with this error of --list.")
@@ -80,16 +86,21 @@ public final class DeadLettersCommand implements Callable<Integer> {
     @Option(
             names = "--console",
             paramLabel = "HOST:PORT",
-            description = "The address or URL of a console, which `broker` and `run` print (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The address or URL of a console, which `broker` and `run` print (default: ${DEFAULT-VALUE}).")
     private String address = DEFAULT_ADDRESS;
 
     @Option(
             names = "--command-config",
             paramLabel = "FILE",
-            description = "A client.properties with the login and the trusted certificates (default: SPLASHDAM_COMMAND_CONFIG).")
+            description =
+                    "A client.properties with the login and the trusted certificates (default: SPLASHDAM_COMMAND_CONFIG).")
     private @Nullable Path clientFile;
 
-    @Option(names = "--timeout-ms", paramLabel = "MS", description = "Maximum time to wait for a response (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--timeout-ms",
+            paramLabel = "MS",
+            description = "Maximum time to wait for a response (default: ${DEFAULT-VALUE}).")
     private int timeoutMs = 60_000;
 
     @Mixin
@@ -129,7 +140,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
         if (timeoutMs < 1) {
             throw CommandFailure.usage("--timeout-ms " + timeoutMs + " is too small", "it must be at least 1");
         }
-        var api = new RestApi(CONSOLE, address, new ConnectOptions().withFile(clientFile).clientConfig(Map.of()), timeoutMs);
+        var api = new RestApi(
+                CONSOLE, address, new ConnectOptions().withFile(clientFile).clientConfig(Map.of()), timeoutMs);
         List<Group> groups = select(api);
         if (action.isListing || !isExecuting) {
             show(groups);
@@ -140,13 +152,16 @@ public final class DeadLettersCommand implements Callable<Integer> {
                 .println(
                         output.isJson()
                                 ? Json.line(result)
-                                : (action.replay != null ? "replayed " : "dismissed ") + Words.count(result.handled, "dead letter"));
+                                : (action.replay != null ? "replayed " : "dismissed ")
+                                        + Words.count(result.handled, "dead letter"));
         result.refused.forEach((reason, count) -> terminal.err().println(count + " not replayed: " + reason));
         return (result.refused.isEmpty() ? ExitCode.OK : ExitCode.FAILED).number();
     }
 
     private List<Group> select(RestApi api) {
-        JsonNode errors = api.repeat(() -> api.get("/api/errors"), all -> all.path("problem").asText().isEmpty());
+        JsonNode errors = api.repeat(
+                () -> api.get("/api/errors"),
+                all -> all.path("problem").asText().isEmpty());
         String wanted = action.replay != null ? action.replay : action.dismiss;
         List<Group> groups = new ArrayList<>();
         boolean isFound = action.isListing;
@@ -157,13 +172,19 @@ public final class DeadLettersCommand implements Callable<Integer> {
                 topic.path("groups").forEach(letters -> groups.add(new Group(topic, letters)));
                 warn(topic.path("problem").asText());
                 long more = topic.path("unexamined").asLong();
-                warn(more == 0 ? "" : "Up to " + more + " more letters of " + topic.path("topic").asText() + " are not listed yet; repeat the command.");
+                warn(
+                        more == 0
+                                ? ""
+                                : "Up to " + more + " more letters of "
+                                        + topic.path("topic").asText() + " are not listed yet; repeat the command.");
             }
         }
         groups.removeIf(group -> !group.letters.path("id").asText().startsWith(error));
         if (!isFound || (groups.isEmpty() && !error.isEmpty())) {
             throw CommandFailure.notFound(
-                    isFound ? "no open dead letter has the error " + error : "no dead letters were found in topic " + wanted,
+                    isFound
+                            ? "no open dead letter has the error " + error
+                            : "no dead letters were found in topic " + wanted,
                     "`splashdam dead-letters --list` shows the open ones");
         }
         return groups;
@@ -185,8 +206,9 @@ public final class DeadLettersCommand implements Callable<Integer> {
         rows.forEach(row -> table.row(row.topic, row.error, row.letters, row.replaysTo, row.cause));
         table.print(terminal.out());
         if (action.replay != null) {
-            warn("All readers of a topic receive its letters again; of a retry, only that step does. The letters keep their"
-                    + " timestamps, so they are late for windows that have closed.");
+            warn(
+                    "All readers of a topic receive its letters again; of a retry, only that step does. The letters keep their"
+                            + " timestamps, so they are late for windows that have closed.");
         }
         warn(action.isListing ? "" : "Nothing has been changed. Add --execute.");
     }
@@ -197,10 +219,12 @@ public final class DeadLettersCommand implements Callable<Integer> {
         long handled = 0;
         for (Group group : groups) {
             if (action.replay != null && !group.cause("obstacle").isEmpty()) {
-                refused.merge(group.cause("obstacle"), group.letters.path("count").asLong(), Long::sum);
+                refused.merge(
+                        group.cause("obstacle"), group.letters.path("count").asLong(), Long::sum);
                 continue;
             }
-            String path = "/api/errors/" + RestApi.encode(group.row().topic) + (action.replay != null ? "/replay" : "/dismiss");
+            String path = "/api/errors/" + RestApi.encode(group.row().topic)
+                    + (action.replay != null ? "/replay" : "/dismiss");
             Map<String, Object> request = new HashMap<>(Map.of(
                     "topicId", group.topic.path("topicId"),
                     "ends", group.topic.path("ends"),
@@ -211,8 +235,14 @@ public final class DeadLettersCommand implements Callable<Integer> {
                 done = api.send("POST", path, request);
                 request.put("next", done.path("next"));
                 handled += done.path("count").asLong();
-                done.path("refused").properties().forEach(each -> refused.merge(each.getKey(), each.getValue().asLong(), Long::sum));
-                refused.merge("The original records have been deleted; add --unverified.", done.path("unverified").asLong(), Long::sum);
+                done.path("refused")
+                        .properties()
+                        .forEach(each ->
+                                refused.merge(each.getKey(), each.getValue().asLong(), Long::sum));
+                refused.merge(
+                        "The original records have been deleted; add --unverified.",
+                        done.path("unverified").asLong(),
+                        Long::sum);
                 String line = Words.count(handled, "dead letter") + " done";
                 progress.print(() -> line);
             } while (done.hasNonNull("next"));

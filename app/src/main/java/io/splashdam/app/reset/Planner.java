@@ -1,9 +1,9 @@
 package io.splashdam.app.reset;
 
-import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.connect.pipeline.TopicDefinition;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.shell.CommandFailure;
+import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.topology.CallStore;
 import java.util.ArrayList;
 import java.util.HashMap;

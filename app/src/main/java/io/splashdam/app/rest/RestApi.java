@@ -1,6 +1,5 @@
 package io.splashdam.app.rest;
 
-import java.util.function.Function;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -21,6 +20,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -52,12 +52,17 @@ public final class RestApi {
      * @param message returns the sentence in the body of an error, or an empty text
      */
     public record Server(
-            String name, String option, String start, Predicate<HttpResponse<String>> isTemporary, Function<JsonNode, String> message) {}
+            String name,
+            String option,
+            String start,
+            Predicate<HttpResponse<String>> isTemporary,
+            Function<JsonNode, String> message) {}
 
     /** @param client the settings of a Kafka client, whose login and certificates are used */
     public RestApi(Server server, String address, Map<String, Object> client, int timeoutMs) {
         if (!address.matches("(https?://)?([\\p{Alnum}.-]+|\\[[\\p{XDigit}:]+])(:\\d+)?(/[\\w./-]*)?")) {
-            throw CommandFailure.usage(server.option + " is not an address", "expected HOST:PORT or a URL without a login");
+            throw CommandFailure.usage(
+                    server.option + " is not an address", "expected HOST:PORT or a URL without a login");
         }
         this.base = URI.create((address.contains("://") ? "" : "http://") + address.replaceFirst("/$", ""));
         this.server = server;
@@ -114,7 +119,7 @@ public final class RestApi {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path))
                 .timeout(timeout)
                 .header("Content-Type", "application/json")
-.header("X-Requested-By", "splashdam")
+                .header("X-Requested-By", "splashdam")
                 .method(
                         method,
                         body == null
@@ -173,7 +178,8 @@ public final class RestApi {
         } catch (JsonProcessingException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    base + " does not respond like a " + server.name + " (status " + status + ")", "check " + server.option);
+                    base + " does not respond like a " + server.name + " (status " + status + ")",
+                    "check " + server.option);
         }
         if (status < BAD_REQUEST) {
             return body;

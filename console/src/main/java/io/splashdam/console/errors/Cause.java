@@ -25,8 +25,8 @@ record Cause(String exception, String message, String topic, String step, String
 
     /** Returns an id that is the same on all nodes. */
     String id() {
-        return UUID.nameUUIDFromBytes(
-                        String.join("\n", exception, message, topic, step, obstacle).getBytes(UTF_8))
+        return UUID.nameUUIDFromBytes(String.join("\n", exception, message, topic, step, obstacle)
+                        .getBytes(UTF_8))
                 .toString();
     }
 

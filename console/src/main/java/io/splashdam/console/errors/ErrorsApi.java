@@ -1,6 +1,5 @@
 package io.splashdam.console.errors;
 
-import io.splashdam.console.read.TopicReader;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
@@ -16,6 +15,7 @@ import io.splashdam.console.http.Routes;
 import io.splashdam.console.http.User;
 import io.splashdam.console.http.Waiting;
 import io.splashdam.console.read.Readers;
+import io.splashdam.console.read.TopicReader;
 import io.splashdam.console.read.UnavailableException;
 import io.splashdam.console.snapshot.ApplicationState;
 import io.splashdam.console.snapshot.GroupState;
@@ -175,7 +175,8 @@ public final class ErrorsApi implements Check, AutoCloseable {
         }
         TopicImage changelog = broker.image().topic(cause.step() + "-changelog");
         if (changelog == null) {
-            throw Refusal.conflict("No application has the step " + cause.step() + " any more, because its changelog does not exist.");
+            throw Refusal.conflict(
+                    "No application has the step " + cause.step() + " any more, because its changelog does not exist.");
         }
         user.require(AclOperation.READ, ResourceType.TOPIC, target);
         broker.client().createTopicIfAbsent(target, 1, StepReplay.SETTINGS);

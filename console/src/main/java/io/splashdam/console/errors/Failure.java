@@ -1,6 +1,5 @@
 package io.splashdam.console.errors;
 
-import java.util.regex.Matcher;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.record.RecordHeader;
@@ -9,6 +8,7 @@ import io.splashdam.console.messages.NewRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +45,10 @@ record Failure(String exception, String message, String topic, int partition, lo
                 texts.remove(STEP);
             }
             if (isErrorHeader(header) || header.key().equals(STEP)) {
-                texts.put( header.key(), value == null ? "" : new String(value, 0, Math.min(value.length, MAX_TEXT_BYTES), UTF_8)); }
+                texts.put(
+                        header.key(),
+                        value == null ? "" : new String(value, 0, Math.min(value.length, MAX_TEXT_BYTES), UTF_8));
+            }
         }
         if (prefix == null) {
             return null;
@@ -59,7 +62,9 @@ record Failure(String exception, String message, String topic, int partition, lo
                 texts.getOrDefault(prefix + (isStreams ? "message" : "exception.message"), ""),
                 texts.getOrDefault(prefix + "topic", ""),
                 (int) Math.min(Integer.MAX_VALUE, number(texts.getOrDefault(prefix + "partition", ""))),
-                number(texts.getOrDefault(prefix + "offset", "")), hasStep ? step.group(1) : "", hasStep ? Integer.parseInt(step.group(2)) : -1);
+                number(texts.getOrDefault(prefix + "offset", "")),
+                hasStep ? step.group(1) : "",
+                hasStep ? Integer.parseInt(step.group(2)) : -1);
     }
 
     private static long number(String text) {

@@ -83,12 +83,14 @@ abstract class Replay {
         return selection.value() == null ? dead.value() : Content.Input.parse(selection.value(), "value");
     }
 
-    @Nullable NewRecord leaveUnverified() {
+    @Nullable
+    NewRecord leaveUnverified() {
         unverified++;
         return null;
     }
 
-    @Nullable NewRecord refuse(String reason) {
+    @Nullable
+    NewRecord refuse(String reason) {
         refused.merge(reason, 1, Integer::sum);
         return null;
     }

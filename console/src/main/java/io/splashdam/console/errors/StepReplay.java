@@ -1,16 +1,17 @@
 package io.splashdam.console.errors;
 
-import io.splashdam.broker.record.RecordHeader;
-import java.util.UUID;
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.console.messages.NewRecord;
 import io.splashdam.console.read.TopicReader;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Returns dead letters to the {@code retry} that has written them, through a topic that its tasks read (ADR 103). */
@@ -19,7 +20,16 @@ final class StepReplay extends Replay {
 
     /** The records keep their timestamps, and wait for as long as the application is stopped. */
     static final Map<String, String> SETTINGS = Map.of(
-            "cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1", "durability", "fsync", "message.timestamp.type", "CreateTime");
+            "cleanup.policy",
+            "delete",
+            "retention.ms",
+            "-1",
+            "retention.bytes",
+            "-1",
+            "durability",
+            "fsync",
+            "message.timestamp.type",
+            "CreateTime");
 
     private static final String KEY = "splashdam.retry.key";
     private static final String ID = "splashdam.retry.id";
@@ -37,7 +47,8 @@ final class StepReplay extends Replay {
     }
 
     @Override
-    @Nullable NewRecord prepare(Letter letter, NewRecord dead) {
+    @Nullable
+    NewRecord prepare(Letter letter, NewRecord dead) {
         if (letter.originalPartition() >= changelog.partitions()) {
             return refuse("The task of the dead letter no longer exists.");
         }

@@ -20,7 +20,8 @@ final class TopicReplay extends Replay {
     private final TopicReader originals;
 
     /** @param rows null unless the record is a block */
-    private record Original(NewRecord record, Outcome outcome, @Nullable List<RowBlock.Row> rows) {}
+    private record Original(
+            NewRecord record, Outcome outcome, @Nullable List<RowBlock.Row> rows) {}
 
     TopicReplay(Broker broker, TopicReader letters, TopicImage target, Selection selection) {
         super(broker, letters, target, selection);
@@ -34,7 +35,8 @@ final class TopicReplay extends Replay {
     }
 
     @Override
-    @Nullable NewRecord prepare(Letter letter, NewRecord dead) {
+    @Nullable
+    NewRecord prepare(Letter letter, NewRecord dead) {
         if (letter.originalPartition() >= target.partitions()) {
             return refuse("The original partition does not exist.");
         }

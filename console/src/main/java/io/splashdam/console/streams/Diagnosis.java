@@ -59,14 +59,18 @@ record Diagnosis(long sinceMs, String cause) {
     static String describe(CallLoad load) {
         Calls now = load.now();
         List<String> sentences = new ArrayList<>();
-        if (Double.isFinite(load.responseMs())) {
-            sentences.add("Calls take " + Words.duration(load.responseMs()) + ".");
-        }
         if (load.failureShare() > 0) {
             sentences.add(Words.number(100 * load.failureShare()) + " % of the attempts fail.");
         }
+        if ((load.failureShare() > 0 || now.retries() > 0) && !now.lastFailure().isEmpty()) {
+            sentences.add("The last failure was " + now.lastFailure() + ".");
+        }
+        if (Double.isFinite(load.responseMs())) {
+            sentences.add("Calls take " + Words.duration(load.responseMs()) + ".");
+        }
         if (load.makesCalls()) {
-            sentences.add("Calls in flight: " + now.inFlight() + " of at most " + now.limit() + " (maxInFlight).");
+            sentences.add("Calls in flight: " + now.inFlight() + " of at most " + now.limit()
+                    + " (maxInFlight of all tasks).");
         }
         if (now.retries() > 0) {
             sentences.add("Waiting for a retry: " + Words.count(now.retries(), "record") + ".");

@@ -1,6 +1,5 @@
 package io.splashdam.console.errors;
 
-import io.splashdam.streams.kstream.Held;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,9 +14,14 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Retry;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -177,10 +181,41 @@ class ErrorsIT {
     }
 
     @Test
+    void aServiceThatIsDownIsNamedBeforeThereAreDeadLetters() {
+        Browser.require();
+        for (int i = 0; i < 100; i++) {
+            Records.append(node, "orders", 1, "k", "v");
+        }
+        try (KafkaStreams application = start(orders -> orders.retry(Retry.after(Duration.ofHours(1)))
+                .mapAsync(
+                        (key, value, call) -> CompletableFuture.<String>failedFuture(
+                                new UncheckedIOException(new ConnectException())),
+                        Async.unordered().withRetries(1),
+                        Named.as("charge")))) {
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(
+                            () -> assertThat(api.get("overview").body())
+                                    .contains(
+                                            "The last failure was java.io.UncheckedIOException from java.net.ConnectException"));
+            try (Browser browser = Browser.open(api.console(), "streams/checkout?step=node:KSTREAM-RETRY-0000000001")) {
+                browser.see("In flight").see("ConnectException");
+            }
+        }
+    }
+
+    @Test
     void aLetterThatHasFailedAgainElsewhereDoesNotReturnToItsRetry() {
         long offset = Records.append(node, "orders", 1, "a", "v");
-        Records.append(node, "dead", 0, "a", "v", "splashdam.retry.step=other-charge-store/0",
-                "__streams.errors.topic=orders", "__streams.errors.partition=1", "__streams.errors.offset=" + offset);
+        Records.append(
+                node,
+                "dead",
+                0,
+                "a",
+                "v",
+                "splashdam.retry.step=other-charge-store/0",
+                "__streams.errors.topic=orders",
+                "__streams.errors.partition=1",
+                "__streams.errors.offset=" + offset);
 
         api.post(REPLAY, select(api, 1)).json();
         assertThat(all("orders")).hasSize(2);
@@ -188,7 +223,14 @@ class ErrorsIT {
 
     @Test
     void aLetterOfAnUnknownStepStaysOpen() {
-        Records.append(node, "dead", 0, "a", "v", "__streams.errors.topic=orders", "splashdam.retry.step=other-charge-store/0");
+        Records.append(
+                node,
+                "dead",
+                0,
+                "a",
+                "v",
+                "__streams.errors.topic=orders",
+                "splashdam.retry.step=other-charge-store/0");
 
         assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("other-charge-store");
         assertThat(node.client().partitionCount("other-charge-store-replay")).isNotPositive();

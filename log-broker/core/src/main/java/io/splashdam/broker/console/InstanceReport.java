@@ -97,6 +97,7 @@ public record InstanceReport(
      * @param waiting the records that wait for their call to start, or with their result for an earlier call
      * @param retries the records that wait for their next attempt
      * @param oldest names the call that has been open for {@code oldestMs}, or is empty
+     * @param lastFailure the classes of the last exception and of its root cause, or empty. Messages may contain data
      */
     public record Calls(
             long attempts,
@@ -107,9 +108,10 @@ public record InstanceReport(
             long waiting,
             long retries,
             long oldestMs,
-            String oldest) {
+            String oldest,
+            String lastFailure) {
         /** Stands for an operator without calls and retries. */
-        public static final Calls NONE = new Calls(0, 0, 0, 0, 0, 0, 0, 0, "");
+        public static final Calls NONE = new Calls(0, 0, 0, 0, 0, 0, 0, 0, "", "");
 
         /** Returns the sums, and the older one of the open calls. */
         public Calls plus(Calls other) {
@@ -122,12 +124,13 @@ public record InstanceReport(
                     waiting + other.waiting,
                     retries + other.retries,
                     Math.max(oldestMs, other.oldestMs),
-                    oldestMs >= other.oldestMs && !oldest.isEmpty() ? oldest : other.oldest);
+                    oldestMs >= other.oldestMs && !oldest.isEmpty() ? oldest : other.oldest,
+                    lastFailure.isEmpty() ? other.lastFailure : lastFailure);
         }
 
         /** Returns what remains when the task has been closed. */
         public Calls counters() {
-            return new Calls(attempts, failures, attemptMs, 0, 0, 0, 0, 0, "");
+            return new Calls(attempts, failures, attemptMs, 0, 0, 0, 0, 0, "", "");
         }
     }
 

@@ -41,7 +41,7 @@ class PushedReportsTest {
                                     4,
                                     5,
                                     -1,
-                                    new InstanceReport.Calls(1, 2, 3, 4, 5, 6, 7, 8, "call"),
+                                    new InstanceReport.Calls(1, 2, 3, 4, 5, 6, 7, 8, "call", "IOException"),
                                     Map.of("late", 6L),
                                     Map.of("frame", 7),
                                     "stuck",

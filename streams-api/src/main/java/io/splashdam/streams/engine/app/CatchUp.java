@@ -1,9 +1,8 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.delay.Retrying;
-import java.util.function.Function;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.engine.delay.Retrying;
 import io.splashdam.streams.engine.runtime.EndOffsetCheck;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.OpenCallsCheck;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Waits until an instance has processed the records that its source topics contain. Thread-safe. */
 public record CatchUp(Lifecycle app) {
@@ -36,7 +36,8 @@ public record CatchUp(Lifecycle app) {
         EndOffsetCheck inputs = check(topicsOfTasks(resolved));
         if (!awaitCommitted(inputs, deadlineNs)
                 || (Retrying.hasDeadLetters(resolved)
-                        && !(awaitThreads(StreamThread::followReplays, deadlineNs) && awaitCommitted(inputs, deadlineNs)))) {
+                        && !(awaitThreads(StreamThread::followReplays, deadlineNs)
+                                && awaitCommitted(inputs, deadlineNs)))) {
             return false;
         }
         // Without a loop, a record passes each of these topics at most once. The limit ends the wait on a live input.
@@ -51,7 +52,9 @@ public record CatchUp(Lifecycle app) {
                 break;
             }
             if (!awaitCommitted(next, deadlineNs)
-                    || (hasWatermarks && !(awaitThreads(StreamThread::followWriters, deadlineNs) && awaitCommitted(next, deadlineNs)))
+                    || (hasWatermarks
+                            && !(awaitThreads(StreamThread::followWriters, deadlineNs)
+                                    && awaitCommitted(next, deadlineNs)))
                     || (round >= between.size() && System.nanoTime() - deadlineNs > 0)) {
                 return false;
             }
@@ -80,7 +83,8 @@ public record CatchUp(Lifecycle app) {
         return !left.isEmpty();
     }
 
-    private boolean awaitThreads(Function<StreamThread, CountDownLatch> request, long deadlineNs) throws InterruptedException {
+    private boolean awaitThreads(Function<StreamThread, CountDownLatch> request, long deadlineNs)
+            throws InterruptedException {
         for (StreamThread thread : app.started().threads()) {
             CountDownLatch followed = request.apply(thread);
             while (!followed.await(CHECK_MS, TimeUnit.MILLISECONDS) && !thread.hasEnded()) {

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.dsl.UserChoices;
+import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.runtime.ResetMarker;
 import io.splashdam.streams.engine.runtime.StartFailure;
@@ -101,6 +101,8 @@ public final class FoundSources {
         return topic.equals(StoreDefinitions.topic(applicationId))
                 || topic.endsWith(ResetMarker.SUFFIX)
                 || (topic.startsWith(applicationId + "-")
-                        && (topic.endsWith("-changelog") || topic.endsWith("-repartition") || topic.endsWith("-store" + ReplayTarget.TOPIC_SUFFIX)));
+                        && (topic.endsWith("-changelog")
+                                || topic.endsWith("-repartition")
+                                || topic.endsWith("-store" + ReplayTarget.TOPIC_SUFFIX)));
     }
 }

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AsyncOperator implements DeferringOperator {
     private final String name;
+    private final String label;
     private final Output output;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
     private final TaskThread thread;
@@ -71,6 +72,7 @@ public final class AsyncOperator implements DeferringOperator {
             @Nullable Serde<?> keySerde,
             @Nullable Serde<?> valueSerde) {
         this.name = context.name();
+        this.label = context.label(name);
         this.output = context.output();
 
         this.operatorFailureHandler = context.failureHandler();
@@ -239,10 +241,12 @@ public final class AsyncOperator implements DeferringOperator {
         if (failure != null) {
             long pauseMs = config.isRetried().test(failure) ? config.backoffMs(call.attempts) : -1;
             if (pauseMs >= 0) {
+                meter.onRetry(label, failure);
                 call.retryMs = thread.nowMs() + pauseMs;
                 pausing.add(call);
                 return;
             }
+            meter.onFailure(failure);
             call.failure = finalFailure(failure, call.attempts);
         }
         call.result = attempt.result();

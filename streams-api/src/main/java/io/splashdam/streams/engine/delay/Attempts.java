@@ -54,7 +54,12 @@ public final class Attempts {
 
     /** Returns the row of a replayed dead letter, which gets all attempts again. */
     static Row ofReplay(Field key, Field value, long timestampMs, List<Header> headers) {
-        Headers kept = new RecordHeaders(headers).remove(ATTEMPT).remove(REASON).remove(NAME).remove(STEP).remove(ID);
+        Headers kept = new RecordHeaders(headers)
+                .remove(ATTEMPT)
+                .remove(REASON)
+                .remove(NAME)
+                .remove(STEP)
+                .remove(ID);
         Origin origin = Origin.unknown().withId(text(headers, ID));
         return new Row(key, value, timestampMs, List.of(kept.toArray()), origin);
     }

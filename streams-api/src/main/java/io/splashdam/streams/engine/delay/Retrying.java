@@ -1,19 +1,12 @@
 package io.splashdam.streams.engine.delay;
 
-import io.splashdam.state.RawStore;
-import java.util.Objects;
-import java.nio.charset.StandardCharsets;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.operator.UnreadableRecord;
-import io.splashdam.streams.engine.operator.Field;
-import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.delay.Attempts.Position;
 import io.splashdam.streams.engine.metrics.CallMeter;
 import io.splashdam.streams.engine.operator.Drops;
+import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
@@ -21,13 +14,20 @@ import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.OperatorFailureHandler;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.UnreadableRecord;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.DeadLetter;
 import io.splashdam.streams.errors.ErrorHandlerContext;
 import io.splashdam.streams.errors.internals.DefaultErrorHandlerContext;
 import io.splashdam.streams.processor.TaskId;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serde;
@@ -45,6 +45,7 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
     public static final String NODE_SUFFIX = "-dead-letters";
 
     private final String name;
+    private final String label;
     private final TaskId taskId;
     private final Output output;
     private final TaskProgress taskProgress;
@@ -66,7 +67,10 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
      * @param isRetried selects the failures that are retried
      * @param deadLetterTopic the topic of the node with {@link #NODE_SUFFIX}, which gets the records that are not retried any more; or null
      */
-    public record RetryPolicy(List<Long> pausesMs, Predicate<Throwable> isRetried, @Nullable String deadLetterTopic) {}
+    public record RetryPolicy(
+            List<Long> pausesMs,
+            Predicate<Throwable> isRetried,
+            @Nullable String deadLetterTopic) {}
 
     private Retrying(
             OperatorContext context,
@@ -75,6 +79,7 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
             @Nullable Serde<?> valueSerde,
             RetryPolicy plan) {
         this.name = context.name();
+        this.label = context.label(name);
         this.taskId = TaskId.parse(context.taskId());
         this.output = context.output();
         this.taskProgress = context.progress();
@@ -108,7 +113,8 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
     public static boolean hasDeadLetters(ProcessorTopology topology) {
         return topology.subTopologies().stream()
                 .flatMap(part -> part.sinks().stream())
-                .anyMatch(sink -> sink.parents().size() == 1 && sink.name().equals(sink.parents().get(0) + NODE_SUFFIX));
+                .anyMatch(sink -> sink.parents().size() == 1
+                        && sink.name().equals(sink.parents().get(0) + NODE_SUFFIX));
     }
 
     @Override
@@ -123,6 +129,7 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
             giveUp(operator, in, cause);
         } else if (attempt <= plan.pausesMs().size() && plan.isRetried().test(cause)) {
             long dueMs = taskProgress.wallClockMs() + plan.pausesMs().get(attempt - 1);
+            meter.onRetry(label, cause);
             held.hold(dueMs, in.withHeaders(Attempts.next(in.headers(), name, Position.of(in), cause)));
             addRetries(1);
         } else if (plan.deadLetterTopic() != null) {
@@ -155,8 +162,8 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
                 null,
                 null);
         drops.add(Cause.DEAD_LETTER, in);
-        output.forwardToExcluded(
-                in.withHeaders(Attempts.ofDeadLetter(DeadLetter.headers(place, cause), step + "/" + taskId.partition(), in)));
+        output.forwardToExcluded(in.withHeaders(
+                Attempts.ofDeadLetter(DeadLetter.headers(place, cause), step + "/" + taskId.partition(), in)));
     }
 
     @Override
@@ -181,7 +188,10 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
             letterKeys.setHeaders(new RecordHeaders(letter.headers()));
             letterValues.setHeaders(new RecordHeaders(letter.headers()));
             Row row = Attempts.ofReplay(
-                    Field.of(letter.key(), letterKeys), Field.of(letter.value(), letterValues), letter.timestampMs(), letter.headers());
+                    Field.of(letter.key(), letterKeys),
+                    Field.of(letter.value(), letterValues),
+                    letter.timestampMs(),
+                    letter.headers());
             try {
                 row.key().get();
                 row.value().get();

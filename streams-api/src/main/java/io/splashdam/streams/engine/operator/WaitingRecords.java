@@ -300,7 +300,10 @@ public final class WaitingRecords {
                 : entries.stream()
                         .filter(entry -> !entry.serialize())
                         .findFirst()
-                        .map(entry -> "a record at " + entry.place.id + (entry.place.isStorable ? " is too large or has no serde; pass serdes to mapAsync with Held.with" : " waits before a table that expires rows or is restored from its topic"))
+                        .map(entry -> "a record at " + entry.place.id
+                                + (entry.place.isStorable
+                                        ? " is too large or has no serde; pass serdes to mapAsync with Held.with"
+                                        : " waits before a table that expires rows or is restored from its topic"))
                         .orElse("");
     }
 

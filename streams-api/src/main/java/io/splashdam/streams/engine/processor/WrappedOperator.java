@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.processor;
 
-import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.processor.api.ProcessorWrapper;
 import io.splashdam.streams.processor.api.Record;

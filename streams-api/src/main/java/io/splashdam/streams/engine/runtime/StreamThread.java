@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.runtime;
 
-import java.util.function.Function;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.DropCounts;
@@ -22,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -357,7 +357,9 @@ public final class StreamThread {
 
     private void commitIfAwaited() {
         for (Awaited request : awaited) {
-            if (checks.computeIfAbsent(request, any -> request.check().apply(engine)).getAsBoolean() && tasks.canCommit()) {
+            if (checks.computeIfAbsent(request, any -> request.check().apply(engine))
+                            .getAsBoolean()
+                    && tasks.canCommit()) {
                 if (!isPaused) {
                     engine.punctuate(clock.millis());
                     engine.commitIfNeeded();

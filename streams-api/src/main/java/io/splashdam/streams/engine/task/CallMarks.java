@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.streams.engine.operator.WaitingRecords.Summary;
 import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.HeldTimes;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +28,12 @@ public final class CallMarks {
     public static @Nullable Summary of(CommitMetadata metadata) {
         Long generation = metadata.emittedMs().get(GENERATION);
         long layout = metadata.emittedMs().getOrDefault(LAYOUT, 0L);
-        return generation == null ? null : new Summary(generation, (int) (layout >> 1), (layout & 1) != 0, metadata.emittedMs().getOrDefault(HELD, HeldTimes.NOTHING));
+        return generation == null
+                ? null
+                : new Summary(
+                        generation,
+                        (int) (layout >> 1),
+                        (layout & 1) != 0,
+                        metadata.emittedMs().getOrDefault(HELD, HeldTimes.NOTHING));
     }
 }

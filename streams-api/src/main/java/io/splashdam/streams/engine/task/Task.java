@@ -1,8 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import java.util.stream.Stream;
-import java.util.Objects;
-import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
@@ -13,6 +10,7 @@ import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Punctuations;
+import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StatelessOperator;
 import io.splashdam.streams.engine.operator.TaskProgress;
@@ -31,9 +29,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;

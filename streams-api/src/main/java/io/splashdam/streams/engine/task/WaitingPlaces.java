@@ -41,8 +41,8 @@ final class WaitingPlaces {
         this.task = new TaskId(part.id(), partition);
         this.environment = environment;
         this.hasExpiry = topology.subTopologies().stream()
-                        .flatMap(each -> each.stores().stream())
-                        .anyMatch(store -> store.shape().isExpiring());
+                .flatMap(each -> each.stores().stream())
+                .anyMatch(store -> store.shape().isExpiring());
         this.defaultKeySerde =
                 ConfiguredSerde.newInstanceOf(environment.serdes().key());
         this.defaultValueSerde =

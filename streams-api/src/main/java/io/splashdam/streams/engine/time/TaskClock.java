@@ -1,9 +1,8 @@
 package io.splashdam.streams.engine.time;
 
-import org.jspecify.annotations.Nullable;
-import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.time.Sequencer.DelayedHold;
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sets the {@linkplain EventClock clocks} of a task's nodes, upstream nodes first. All have the watermark of the task, but
@@ -53,7 +53,12 @@ public final class TaskClock {
      * @param own null unless a later node waits for the records that this one holds
      * @param hasTime true if the node has a store or timers
      */
-    private record Step(EventClock clock, Stage stage, @Nullable DelayedHold before, @Nullable DelayedHold own, boolean hasTime) {}
+    private record Step(
+            EventClock clock,
+            Stage stage,
+            @Nullable DelayedHold before,
+            @Nullable DelayedHold own,
+            boolean hasTime) {}
 
     private static final class Stage {
         final Sequencer.Gate gate;
@@ -89,7 +94,12 @@ public final class TaskClock {
                     node != null && (!node.stores().isEmpty() || node.operator().isCustom());
             Stage stage = byNumber.computeIfAbsent(
                     plan.stages(part.id()).of(clock.node), number -> new Stage(sequencer.gate(0, number)));
-            upstreamFirst.add(new Step(clock, stage, nodes.get(clock.node) instanceof SourceNode ? sequencer.addHold() : null, isAwaited ? sequencer.addHold() : null, hasTime));
+            upstreamFirst.add(new Step(
+                    clock,
+                    stage,
+                    nodes.get(clock.node) instanceof SourceNode ? sequencer.addHold() : null,
+                    isAwaited ? sequencer.addHold() : null,
+                    hasTime));
         }
         stages.addAll(byNumber.values());
     }

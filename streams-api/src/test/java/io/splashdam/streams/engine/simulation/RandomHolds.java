@@ -241,7 +241,8 @@ final class RandomHolds {
                 ? retried.mapValues(value -> failsOnce.apply(value))
                 : retried.mapAsync(
                         (key, value, call) -> calls.apply(key, value, call).thenApply(any -> failsOnce.apply(value)),
-                        OpenCalls.withRetries(Async.unordered()).retryingOn(e -> !(e instanceof IllegalStateException)));
+                        OpenCalls.withRetries(Async.unordered())
+                                .retryingOn(e -> !(e instanceof IllegalStateException)));
     }
 
     /** Returns true if watermarks reach the last operator from all its inputs. They do not pass own topics. */
