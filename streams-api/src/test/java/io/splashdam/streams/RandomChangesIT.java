@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.errors.StreamsException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.state.StateException;
@@ -248,12 +249,12 @@ class RandomChangesIT {
         properties.put("application.id", id);
         properties.put("exchange", change.exchange());
         try (KafkaStreams app = rig.start(Rig.Mode.EMBEDDED, builder.build(), properties)) {
-            boolean isCaughtUp = app.awaitCaughtUp(Rig.TIMEOUT);
-            // A store that does not fit its changelog or its files is refused when the tasks are opened.
-            if (app.failure() instanceof RuntimeException failure) {
-                throw failure;
+            try {
+                Rig.catchUp(app);
+            } catch (StreamsException e) {
+                // A store that does not fit its changelog or its files is refused when the tasks are opened.
+                throw app.failure() instanceof RuntimeException failure ? failure : e;
             }
-            assertThat(isCaughtUp).isTrue();
             if (endsInput) {
                 assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
             }

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.operator;
 
+import java.util.function.Supplier;
+import java.util.function.LongFunction;
+import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
@@ -36,6 +39,9 @@ public final class WaitingRecords {
     /** An entry has its source record too, and must fit into a record of the changelog. */
     private static final int MAX_ENTRY_BYTES = 256 << 10;
 
+    /** Begins the id of a place of watermarks or holds. */
+    private static final String TIME = "time ";
+
     private final Sequencer sequencer = new Sequencer();
     private final Map<String, Place> places = new HashMap<>();
     private final Set<Entry> entries = new LinkedHashSet<>();
@@ -43,6 +49,7 @@ public final class WaitingRecords {
     /** New entries go to the first store. */
     private final List<RawStore> stores = new ArrayList<>();
 
+    private final List<Supplier<Entry>> passedTimes = new ArrayList<>();
     private final List<Runnable> deletions = new ArrayList<>();
     private final boolean isTransactional;
     private int entriesInQueues;
@@ -54,7 +61,7 @@ public final class WaitingRecords {
     private long generation;
 
     /** Describes the stored records. Offsets are committed with it, because they are ahead of these records. */
-    public record Summary(long generation, int layout, boolean isOrdered, long heldMs) {}
+    public record Summary(long generation, int layout, boolean isOrdered) {}
 
     private @Nullable Summary summary;
 
@@ -217,6 +224,26 @@ public final class WaitingRecords {
         return place;
     }
 
+    /**
+     * Lets the watermarks of a task wait and be stored like records, and stores its holds with them. Each restored record then
+     * meets the time that it would have met without the restart. The other parameters are those of {@link #place}.
+     */
+    public void addClock(TaskClock clock, String task, int layout, boolean isStorable) {
+        var format = new WaitingFormat(new WaitingFormat.Side(null, null), new WaitingFormat.Side(null, null));
+        LongFunction<Row> row = timeMs -> new Row(Field.NULL, Field.NULL, timeMs, List.of(), null);
+        for (TaskClock.PassedTime time : clock.passedTimes()) {
+            Place place = place(TIME + "of " + time.name() + task, layout, null, format, true, last -> time.resume().accept(last.timestampMs()));
+            passedTimes.add(() -> place.add(row.apply(time.read().getAsLong())));
+        }
+        for (TaskClock.Stage stage : clock.laterStages()) {
+            String id = TIME + "before stage " + stage.number() + task;
+            Consumer<Row> enqueue = next ->
+                    Objects.requireNonNull(places.get(id)).add(next).complete(() -> stage.advance(next.timestampMs()));
+            place(id, layout, stage.gate(), format, isStorable, enqueue);
+            stage.setQueue(timeMs -> enqueue.accept(row.apply(timeMs)));
+        }
+    }
+
     /** Returns false if no record can ever wait. */
     public boolean hasPlaces() {
         return !places.isEmpty();
@@ -225,7 +252,6 @@ public final class WaitingRecords {
     /** Continues from the summary of the last commit. */
     public void resume(Summary committed) {
         summary = committed;
-        sequencer.resumeHold(committed.heldMs);
         generation = Math.max(generation, committed.generation);
     }
 
@@ -261,6 +287,10 @@ public final class WaitingRecords {
         String id = StoredRow.readText(from);
         Place place = places.get(id);
         if (place == null || place.layout != layout) {
+            if (id.startsWith(TIME)) {
+                // Without it, time only advances a little later.
+                return;
+            }
             throw new TopologyException("a record of another topology still waits for mapAsync, at " + id
                     + ". Run the previous version until it has caught up, or use splashdam reset");
         }
@@ -317,8 +347,13 @@ public final class WaitingRecords {
         isFlushing = false;
         // A new record can have the key of one from an earlier run.
         runDeletions();
+        List<Entry> passed = entriesInQueues == 0
+                ? List.of()
+                : passedTimes.stream().map(Supplier::get).toList();
+        passed.forEach(Entry::serialize);
         entries.forEach(Entry::store);
         runDeletions();
+        passed.forEach(entry -> entry.complete(() -> {}));
         boolean hadSummary = summary != null;
         if (entries.isEmpty()) {
             generation = 0;
@@ -328,7 +363,7 @@ public final class WaitingRecords {
         generation += entries.iterator().next().bornIn >= generation ? 1 : 0;
         int layout =
                 entries.stream().mapToInt(entry -> entry.place.layout).max().orElseThrow();
-        summary = new Summary(generation, layout, entriesInQueues > 0, sequencer.heldMs());
+        summary = new Summary(generation, layout, entriesInQueues > 0);
         return true;
     }
 

@@ -271,7 +271,11 @@ final class TaskRunner {
     /** See {@link DeferredWork#restore}. */
     void restoreCalls() {
         try {
-            hasUncommitted |= deferred.restore();
+            if (deferred.restore()) {
+                hasUncommitted = true;
+                // The results carry what is held, so that has to be known before the first call ends.
+                flow.advanceClocks();
+            }
             localPartitions.drain();
         } catch (OperatorFailure e) {
             throw ProcessingFailure.of(e, topology, ProcessingFailure.OF_RECORD);

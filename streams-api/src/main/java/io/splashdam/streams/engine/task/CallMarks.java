@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.engine.operator.WaitingRecords.Summary;
 import io.splashdam.streams.engine.time.CommitMetadata;
-import io.splashdam.streams.engine.time.HeldTimes;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 public final class CallMarks {
     private static final String GENERATION = CommitMetadata.OF_INPUT + "calls";
     private static final String LAYOUT = GENERATION + ".of";
-    private static final String HELD = GENERATION + ".held";
 
     private CallMarks() {}
 
@@ -18,9 +16,6 @@ public final class CallMarks {
         if (summary != null) {
             entries.put(GENERATION, summary.generation());
             entries.put(LAYOUT, (long) summary.layout() << 1 | (summary.isOrdered() ? 1 : 0));
-            if (summary.heldMs() != HeldTimes.NOTHING) {
-                entries.put(HELD, Math.max(0, summary.heldMs()));
-            }
         }
     }
 
@@ -28,12 +23,6 @@ public final class CallMarks {
     public static @Nullable Summary of(CommitMetadata metadata) {
         Long generation = metadata.emittedMs().get(GENERATION);
         long layout = metadata.emittedMs().getOrDefault(LAYOUT, 0L);
-        return generation == null
-                ? null
-                : new Summary(
-                        generation,
-                        (int) (layout >> 1),
-                        (layout & 1) != 0,
-                        metadata.emittedMs().getOrDefault(HELD, HeldTimes.NOTHING));
+        return generation == null ? null : new Summary(generation, (int) (layout >> 1), (layout & 1) != 0);
     }
 }

@@ -185,6 +185,9 @@ public final class TaskBuilder {
         for (TopologyNode topologyNode : part.nodes()) {
             outputs.put(topologyNode.name(), new Output(policy.failureHandler()));
         }
+        if (places != null) {
+            places.addClock(taskProgress.clock());
+        }
         Map<String, TaskInput> sources = new LinkedHashMap<>();
         for (TopologyNode topologyNode : part.nodes()) {
             if (topologyNode instanceof SourceNode source) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
@@ -50,6 +51,10 @@ final class WaitingPlaces {
         this.stages = environment.order().plan().stages(part.id());
         this.layoutOfCalls = CallStore.layoutOfCalls(topology, environment.localPartitions() != null);
         this.layoutOfEdges = CallStore.layoutOfEdges(topology, environment.localPartitions() != null);
+    }
+
+    void addClock(TaskClock clock) {
+        environment.order().waiting().addClock(clock, " in task " + task, layoutOfEdges, !environment.commitsEachRecord() && !hasExpiry);
     }
 
     /** Implements {@link OperatorContext#callPlace}. */

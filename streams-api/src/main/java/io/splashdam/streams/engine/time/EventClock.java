@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.function.BooleanSupplier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -21,6 +22,8 @@ public final class EventClock {
 
     /** What is held in other tasks before a source. */
     final List<LongSupplier> holdsBefore = new ArrayList<>();
+
+    BooleanSupplier knowsHoldsBefore = () -> true;
 
     LongSupplier ownHold = () -> HeldTimes.NOTHING;
 

@@ -75,7 +75,7 @@ public final class PartitionClock {
             task.addInput(watermark);
         }
         if (hasWriters()) {
-            task.addHold(source, this::heldMs);
+            task.addHold(source, this::heldMs, this::knowsWriters);
         }
         if (plan.passesWatermarks(order.topic())) {
             task.addInput(writers);

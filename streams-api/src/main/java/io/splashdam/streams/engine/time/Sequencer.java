@@ -31,15 +31,12 @@ public final class Sequencer {
 
     private int waiting;
     private long lastNumber;
-    private int waitingWatermarks;
 
     /** Grows when all records that waited at its last increase, and their results, have passed all operators. */
     private long epoch;
 
     private int waitingFromLastEpoch;
     private @Nullable Ticket releasing;
-    private final List<DelayedHold> holds = new ArrayList<>();
-    private long resumedHeldMs = WatermarkInput.NONE;
     private Runnable afterRelease = () -> {};
 
     /** The place of a record in a queue. */
@@ -106,15 +103,6 @@ public final class Sequencer {
             return ticket;
         }
 
-        /** Lets a watermark wait behind the records. A commit need not store it, because a restart finds it again. */
-        void reserveForWatermark(Runnable whenDue) {
-            waitingWatermarks++;
-            reserve().complete(() -> {
-                waitingWatermarks--;
-                whenDue.run();
-            });
-        }
-
         /** Runs an action now, or behind the records that wait. */
         public void run(Runnable action) {
             if (isOpen()) {
@@ -130,19 +118,15 @@ public final class Sequencer {
      * to a call, later windows stay at 12:00 although the retry no longer has that record.
      */
     final class DelayedHold {
-        private boolean isKnown;
         private long seenEpoch;
-        private long latestMs;
-        private long inEpochMs;
-        private long inLastEpochMs;
+        private long latestMs = WatermarkInput.NONE;
+        private long inEpochMs = WatermarkInput.NONE;
+        private long inLastEpochMs = WatermarkInput.NONE;
 
         /** Returns the hold that applies, given the present one. Called between records. */
         long of(long heldMs) {
-            if (!isKnown || isSettled()) {
-                latestMs = isSettled() ? heldMs : resumedHeldMs;
-                inEpochMs = latestMs;
-                inLastEpochMs = latestMs;
-                isKnown = true;
+            if (isSettled()) {
+                set(heldMs);
             } else if (seenEpoch != epoch) {
                 inLastEpochMs = seenEpoch + 1 == epoch ? inEpochMs : latestMs;
                 inEpochMs = latestMs;
@@ -153,25 +137,17 @@ public final class Sequencer {
             return heldMs();
         }
 
-        private long heldMs() {
-            return isKnown ? Math.min(inEpochMs, inLastEpochMs) : resumedHeldMs;
+        long heldMs() {
+            return Math.min(inEpochMs, inLastEpochMs);
         }
-    }
 
-    DelayedHold addHold() {
-        DelayedHold hold = new DelayedHold();
-        holds.add(hold);
-        return hold;
-    }
-
-    /** Returns the oldest of all holds that apply, for a commit that stores records. */
-    public long heldMs() {
-        return holds.stream().mapToLong(DelayedHold::heldMs).reduce(HeldTimes.NOTHING, Math::min);
-    }
-
-    /** Sets the {@link #heldMs} that applies to the records that an earlier run has stored. */
-    public void resumeHold(long heldMs) {
-        resumedHeldMs = heldMs;
+        /** Sets the hold that applies to all records that wait. */
+        void set(long heldMs) {
+            seenEpoch = epoch;
+            latestMs = heldMs;
+            inEpochMs = heldMs;
+            inLastEpochMs = heldMs;
+        }
     }
 
     /** Returns a gate. It is always open unless {@code to} is the later stage. */
@@ -275,7 +251,7 @@ public final class Sequencer {
     }
 
     /** Returns true if all records so far have passed all operators. */
-    private boolean isSettled() {
+    boolean isSettled() {
         return waiting == 0 && releasing == null;
     }
 
@@ -297,9 +273,9 @@ public final class Sequencer {
         return waiting == 0;
     }
 
-    /** Returns the number of tickets in all queues, without those of watermarks. */
+    /** Returns the number of tickets in all queues. */
     public int waiting() {
-        return waiting - waitingWatermarks;
+        return waiting;
     }
 
     public boolean isFull() {

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import io.splashdam.streams.engine.time.Sequencer.DelayedHold;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -34,6 +36,7 @@ public final class TaskClock {
     private final Map<String, EventClock> clocks = new HashMap<>();
     private final List<Step> upstreamFirst = new ArrayList<>();
     private final CombinedWatermark inputs = new CombinedWatermark();
+    private final Sequencer sequencer;
     private final boolean usesWatermarks;
     private final long boundMs;
     private long watermarkMs = WatermarkInput.NONE;
@@ -60,17 +63,46 @@ public final class TaskClock {
             @Nullable DelayedHold own,
             boolean hasTime) {}
 
-    private static final class Stage {
+    /** A watermark or a hold that a commit stores together with waiting records. */
+    public record PassedTime(String name, LongSupplier read, LongConsumer resume) {}
+
+    /** The nodes that have the same calls before them. */
+    public static final class Stage {
         final Sequencer.Gate gate;
+        final int number;
         long watermarkMs = WatermarkInput.NONE;
 
-        Stage(Sequencer.Gate gate) {
+        /** Lets a watermark wait at the gate. */
+        LongConsumer queue;
+
+        Stage(Sequencer.Gate gate, int number) {
             this.gate = gate;
+            this.number = number;
+            this.queue = nextMs -> gate.reserve().complete(() -> advance(nextMs));
+        }
+
+        public int number() {
+            return number;
+        }
+
+        public Sequencer.Gate gate() {
+            return gate;
+        }
+
+        /** The nodes follow with the next {@link TaskClock#advance}, which is called after each release. */
+        public void advance(long nextMs) {
+            watermarkMs = Math.max(watermarkMs, nextMs);
+        }
+
+        /** Replaces the way in which watermarks wait by one that a commit can store. */
+        public void setQueue(LongConsumer stored) {
+            queue = stored;
         }
     }
 
     /** @param isFuture returns true for a timestamp that must not advance the time */
     public TaskClock(SubTopology part, OrderPlan plan, Sequencer sequencer, LongPredicate isFuture) {
+        this.sequencer = sequencer;
         this.boundMs = plan.watermarkBoundMs(part.id());
         this.usesWatermarks = boundMs >= 0;
         part.nodes().forEach(node -> clocks.put(node.name(), new EventClock(node.name(), usesWatermarks, isFuture)));
@@ -93,12 +125,12 @@ public final class TaskClock {
             boolean hasTime =
                     node != null && (!node.stores().isEmpty() || node.operator().isCustom());
             Stage stage = byNumber.computeIfAbsent(
-                    plan.stages(part.id()).of(clock.node), number -> new Stage(sequencer.gate(0, number)));
+                    plan.stages(part.id()).of(clock.node), number -> new Stage(sequencer.gate(0, number), number));
             upstreamFirst.add(new Step(
                     clock,
                     stage,
-                    nodes.get(clock.node) instanceof SourceNode ? sequencer.addHold() : null,
-                    isAwaited ? sequencer.addHold() : null,
+                    nodes.get(clock.node) instanceof SourceNode ? sequencer.new DelayedHold() : null,
+                    isAwaited ? sequencer.new DelayedHold() : null,
                     hasTime));
         }
         stages.addAll(byNumber.values());
@@ -137,6 +169,23 @@ public final class TaskClock {
         }
     }
 
+    /** Returns the stages before which watermarks may wait. */
+    public List<Stage> laterStages() {
+        return stages.stream().filter(stage -> usesWatermarks && stage.number > 0).toList();
+    }
+
+    /** Returns the times that apply to the oldest of the records that wait for calls. */
+    public List<PassedTime> passedTimes() {
+        List<PassedTime> times = new ArrayList<>();
+        laterStages().forEach(stage -> times.add(new PassedTime("stage " + stage.number, () -> stage.watermarkMs, stage::advance)));
+        for (Step step : upstreamFirst) {
+            Stream.of(step.before, step.own)
+                    .filter(Objects::nonNull)
+                    .forEach(hold -> times.add(new PassedTime(step.clock.node, hold::heldMs, hold::set)));
+        }
+        return times;
+    }
+
     public EventClock of(String node) {
         return Objects.requireNonNull(clocks.get(node), node);
     }
@@ -170,6 +219,13 @@ public final class TaskClock {
         of(source).holdsBefore.add(oldestMs);
     }
 
+    /** Adds a hold that is meaningless until {@code isKnown} is true. */
+    void addHold(String source, LongSupplier oldestMs, BooleanSupplier isKnown) {
+        addHold(source, oldestMs);
+        BooleanSupplier others = of(source).knowsHoldsBefore;
+        of(source).knowsHoldsBefore = () -> isKnown.getAsBoolean() && others.getAsBoolean();
+    }
+
     /** Returns true if all inputs of the watermark are idle. */
     boolean isIdle() {
         return inputs.isIdle();
@@ -196,11 +252,10 @@ public final class TaskClock {
         for (int i = 0; i < stages.size(); i++) {
             Stage stage = stages.get(i);
             if (stage.gate.isOpen()) {
-                stage.watermarkMs = nextMs;
+                stage.advance(nextMs);
                 hasForwarded |= advanceNodes(receiver);
             } else {
-                // The nodes advance after each release.
-                stage.gate.reserveForWatermark(() -> stage.watermarkMs = nextMs);
+                stage.queue.accept(nextMs);
             }
         }
         return hasForwarded;
@@ -224,7 +279,11 @@ public final class TaskClock {
         for (int i = 0; i < clock.holdsBefore.size(); i++) {
             heldMs = Math.min(heldMs, clock.holdsBefore.get(i).getAsLong());
         }
-        heldMs = step.before == null ? heldMs : step.before.of(heldMs);
+        if (step.before != null) {
+            // Records that a restart has restored need not wait until their writers are known again.
+            boolean isKnown = sequencer.isSettled() || clock.knowsHoldsBefore.getAsBoolean();
+            heldMs = isKnown ? step.before.of(heldMs) : step.before.heldMs();
+        }
         for (int i = 0; i < clock.inputs.size(); i++) {
             heldMs = Math.min(heldMs, clock.inputs.get(i).heldMs);
         }

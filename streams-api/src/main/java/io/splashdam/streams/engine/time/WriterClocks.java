@@ -15,6 +15,7 @@ final class WriterClocks implements WatermarkInput {
     private final long boundMs;
     private long heldMs = HeldTimes.NOTHING;
     private boolean hasChanged;
+    private boolean areKnown;
 
     /** @param boundMs see {@link OrderPlan#watermarkBoundMs} */
     WriterClocks(long boundMs) {
@@ -26,6 +27,7 @@ final class WriterClocks implements WatermarkInput {
         WriterClock writer = new WriterClock(record, boundMs, () -> hasChanged = true);
         writers.add(writer);
         watermark.add(writer);
+        areKnown = false;
         hasChanged = true;
         return writer;
     }
@@ -54,7 +56,8 @@ final class WriterClocks implements WatermarkInput {
 
     /** Returns true if a record or a promise of each writer has arrived since the start. */
     boolean areKnown() {
-        return writers.stream().allMatch(WriterClock::isKnown);
+        areKnown = areKnown || writers.stream().allMatch(WriterClock::isKnown);
+        return areKnown;
     }
 
     /** Returns a time that is not after any record that a writer holds. */
