@@ -85,9 +85,12 @@ public record CatchUp(Lifecycle app) {
 
     private boolean awaitThreads(Function<StreamThread, CountDownLatch> request, long deadlineNs)
             throws InterruptedException {
-        for (StreamThread thread : app.started().threads()) {
-            CountDownLatch followed = request.apply(thread);
-            while (!followed.await(CHECK_MS, TimeUnit.MILLISECONDS) && !thread.hasEnded()) {
+        // All are asked at once, because the end of a pipeline has little time for each wait.
+        List<StreamThread> threads = List.copyOf(app.started().threads());
+        List<CountDownLatch> followed = threads.stream().map(request).toList();
+        for (int i = 0; i < threads.size(); i++) {
+            StreamThread thread = threads.get(i);
+            while (!followed.get(i).await(CHECK_MS, TimeUnit.MILLISECONDS) && !thread.hasEnded()) {
                 if (System.nanoTime() - deadlineNs > 0) {
                     return false;
                 }

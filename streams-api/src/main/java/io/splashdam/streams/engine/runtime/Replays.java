@@ -44,10 +44,10 @@ final class Replays {
     private final LogClient logClient;
     private List<Target> targets = List.of();
     private @Nullable Executor background;
+    private Runnable wakeup = () -> {};
     private @Nullable CompletableFuture<Map<Cursor, Page>> request;
     private long requestedMs;
     private long requests;
-    private boolean isUrgent = true;
 
     /** The number of the last request that has found nothing. */
     private long emptyRequest;
@@ -68,8 +68,9 @@ final class Replays {
         this.logClient = logClient;
     }
 
-    void attach(Executor reader) {
+    void attach(Executor reader, Runnable onRead) {
         background = reader;
+        wakeup = onRead;
     }
 
     void setTasks(List<Task> tasks) {
@@ -86,24 +87,39 @@ final class Replays {
         }
         boolean hasChanged = request != null && deliver(request.join());
         request = null;
-        if (hasChanged || isUrgent || Math.abs(nowMs - requestedMs) >= POLL_MS) {
-            Set<Cursor> cursors =
-                    targets.stream().map(target -> target.step().cursor()).collect(Collectors.toSet());
-            request = CompletableFuture.supplyAsync(() -> readAll(cursors), background);
-            requests++;
+        if (hasChanged || Math.abs(nowMs - requestedMs) >= POLL_MS) {
+            beginRequest(background);
             requestedMs = nowMs;
-            isUrgent = false;
         }
         return hasChanged;
+    }
+
+    private void beginRequest(Executor reader) {
+        Set<Cursor> cursors =
+                targets.stream().map(target -> target.step().cursor()).collect(Collectors.toSet());
+        request = CompletableFuture.supplyAsync(() -> readAll(cursors), reader);
+        var unused = request.thenRun(wakeup);
+        requests++;
     }
 
     /** Returns a test for whether the steps have received all letters that have been replayed until now. */
     BooleanSupplier check() {
         long before = requests;
-        isUrgent = true;
         return () -> targets.isEmpty()
-                || (emptyRequest > before
+                || (hasFoundNothingSince(before)
                         && targets.stream().noneMatch(target -> target.step().hasDueRecords()));
+    }
+
+    /** Makes its own requests, because a paused thread does not poll. */
+    private boolean hasFoundNothingSince(long before) {
+        if (request != null && request.isDone() && request.join().isEmpty()) {
+            emptyRequest = requests;
+            request = null;
+        }
+        if (request == null && emptyRequest <= before && background != null) {
+            beginRequest(background);
+        }
+        return emptyRequest > before;
     }
 
     /** A task that has been restored since the request began takes only a page that begins at its own cursor. */

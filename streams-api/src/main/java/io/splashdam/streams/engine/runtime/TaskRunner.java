@@ -91,7 +91,7 @@ final class TaskRunner {
     void attach(RecordSource source, WorkLimit cacheLimit, Executor background) {
         turn.attach(cacheLimit, source::wakeup);
         flow.attach(source, background);
-        replays.attach(background);
+        replays.attach(background, turn::wakeup);
     }
 
     /** See {@link Engine#hasNext}. */
