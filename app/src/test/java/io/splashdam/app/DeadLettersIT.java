@@ -1,5 +1,6 @@
 package io.splashdam.app;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -194,6 +195,88 @@ class DeadLettersIT {
     }
 
     @Test
+    void aLetterFromBeforeAResetIsNotCountedAgain() throws InterruptedException {
+        produce(1);
+        try (KafkaStreams application = start("local")) {
+            awaitLetters(2);
+        }
+        isDown = false;
+        CommandRun.of("reset", "--application-id", "shop", "--bootstrap", bootstrap, "--execute");
+        run("local");
+        assertThat(total("sums")).isEqualTo(10_000);
+
+        assertThat(letters("--replay", "dead", "--execute").err()).contains("2 not replayed", "has been reset");
+        run("local");
+        assertThat(total("sums")).isEqualTo(10_000);
+    }
+
+    /** The second step has a bug that no retry can mend. Filters shift their names. */
+    private void runTwoSteps(int filters, String... settings) throws InterruptedException {
+        var builder = new StreamsBuilder();
+        KStream<String, String> orders = builder.stream("orders");
+        for (int i = 0; i < filters; i++) {
+            orders = orders.filter((key, order) -> true);
+        }
+        Retry retry = Retry.after(Duration.ofMillis(1))
+                .on(failure -> failure instanceof IOException)
+                .withDeadLetters("dead");
+        orders.retry(retry)
+                .mapValues(order -> "" + order.length())
+                .retry(retry)
+                .mapValues(length -> "" + Integer.parseInt(length) / (isDown ? 0 : 1))
+                .to("sums");
+        StreamsConfig config = StreamsConfig.of("shop")
+                .with("state.dir", directory.resolve("state-" + starts++))
+                .with("default.key.serde", Serdes.StringSerde.class)
+                .with("default.value.serde", Serdes.StringSerde.class);
+        config = settings.length == 0 ? config : config.with(settings[0], settings[1]);
+        try (var application = new KafkaStreams(builder.build(), config, Embedded.on(broker))) {
+            application.start();
+            assertThat(application.awaitCaughtUp(TIMEOUT)).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aChangeThatRenamesAStepWithLettersIsRefused(int filters) throws InterruptedException {
+        produce(1);
+        runTwoSteps(0);
+
+        assertThatThrownBy(() -> runTwoSteps(filters)).hasMessageContaining("KSTREAM-RETRY-");
+    }
+
+    @Test
+    void theLettersOfAStepThatWasGivenUpStayOpen() throws InterruptedException {
+        produce(1);
+        runTwoSteps(0);
+        awaitLetters(1);
+        runTwoSteps(1, "state.changes", "warn");
+
+        assertThat(letters("--replay", "dead", "--execute").err()).contains("No application has the retry");
+        awaitLetters(1);
+    }
+
+    @Test
+    void aLetterKeepsItsTimeInATopicWithLogAppendTime() throws InterruptedException {
+        broker.client().deleteTopic("dead");
+        broker.client().createTopic("dead", 1, Map.of("message.timestamp.type", "LogAppendTime"));
+        produce(1);
+        runTwoSteps(0);
+        awaitLetters(1);
+        isDown = false;
+
+        letters("--replay", "dead", "--execute");
+        runTwoSteps(0);
+        assertThat(times("sums")).isEqualTo(times("orders"));
+    }
+
+    private String times(String topic) {
+        return CommandRun.of(
+                        "consume", "--bootstrap", bootstrap, "--topic", topic, "--from-beginning", "-e", "-f", "%T")
+                .out();
+    }
+
+    @Test
     void anUnreadableLetterBecomesALetterAgain() throws InterruptedException {
         run("local");
         byte[] value = "no order".getBytes(UTF_8);
@@ -205,7 +288,7 @@ class DeadLettersIT {
             letter.headers()
                     .add("__streams.errors.exception", value)
                     .add("splashdam.retry.origin", value)
-                    .add("splashdam.retry.step", "shop-charge-store/2".getBytes(UTF_8));
+                    .add("splashdam.retry.step", ("shop-charge-store/2/" + Embedded.on(broker).topicId("shop-charge-store-changelog")).getBytes(UTF_8));
             var unused = producer.send(letter);
         }
         awaitLetters(1);

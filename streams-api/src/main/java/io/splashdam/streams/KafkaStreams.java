@@ -528,8 +528,8 @@ public class KafkaStreams implements AutoCloseable {
 
     /**
      * Waits until all records that are in the source topics now have been processed and committed, and the stores
-     * have been restored. This includes what they cause in topics that the topology both writes and reads, but not
-     * later records of global stores. Returns false on timeout, or if the application has been closed.
+     * have been restored. This includes what they cause in topics that the topology both writes and reads, and the dead letters
+     * that were replayed to the retries of this instance, but not later records of global stores. Returns false on timeout, or if the application has been closed.
      *
      * @throws io.splashdam.streams.errors.StreamsException if it has failed; the cause is {@link #failure}
      */

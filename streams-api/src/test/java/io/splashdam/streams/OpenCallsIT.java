@@ -177,6 +177,44 @@ class OpenCallsIT {
                 () -> assertThat(rig.lines.values("out")).containsOnlyOnce("2").endsWith("1", "1"));
     }
 
+    private void countsBesideARetry(StreamsBuilder builder) {
+        var in = builder.<String, String>stream("in");
+        TimeWindows windows = TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(100));
+        in.retry(Retry.after(FOR_EVER))
+                .mapAsync(
+                        (key, value, call) -> value.equals("fails")
+                                ? CompletableFuture.<String>failedFuture(new IllegalStateException("503"))
+                                : ask(key, value, call),
+                        Async.unordered().withTimeout(FOR_EVER).withRetries(0))
+                .groupByKey()
+                .windowedBy(windows)
+                .count();
+        in.groupByKey()
+                .windowedBy(windows)
+                .count()
+                .toStream((window, count) -> window.key())
+                .mapValues((key, count) -> key)
+                .to("out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aCrashDoesNotSpreadAHoldToAnotherBranch(boolean crashes) throws Exception {
+        rig.lines.writeByKey("in", "a", "fails", 10);
+        rig.lines.writeByKey("in", "b", "slow", 500);
+        KafkaStreams first = rig.start(Mode.EMBEDDED, this::countsBesideARetry);
+        awaitCommitted("in", 2);
+        if (crashes) {
+            crash(first);
+            rig.start(Mode.EMBEDDED, this::countsBesideARetry);
+        }
+        rig.lines.writeByKey("in", "c", "closes the window", 900);
+        rig.lines.writeByKey("in", "late", "late", 550);
+        rig.lines.writeByKey("in", "d", "last", 901);
+        eventually(() -> assertThat(rig.lines.values("out")).contains("d"));
+        assertThat(rig.lines.values("out")).containsExactly("a", "b", "c", "d");
+    }
+
     @Test
     void changedTopologyIsRefusedOnlyWhileCallsAreStored() throws Exception {
         rig.lines.writeByKey("in", "a", "slow");

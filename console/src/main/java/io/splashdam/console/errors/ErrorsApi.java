@@ -173,11 +173,7 @@ public final class ErrorsApi implements Check, AutoCloseable {
         if (cause.step().isEmpty()) {
             return new TopicReplay(broker, reader, durable(user, target), selection);
         }
-        TopicImage changelog = broker.image().topic(cause.step() + "-changelog");
-        if (changelog == null) {
-            throw Refusal.conflict(
-                    "No application has the step " + cause.step() + " any more, because its changelog does not exist.");
-        }
+        TopicImage changelog = StepReplay.changelogOf(cause.step(), broker, readers);
         user.require(AclOperation.READ, ResourceType.TOPIC, target);
         broker.client().createTopicIfAbsent(target, 1, StepReplay.SETTINGS);
         return new StepReplay(broker, reader, durable(user, target), selection, changelog);

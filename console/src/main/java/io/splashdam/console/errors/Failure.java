@@ -24,8 +24,8 @@ record Failure(String exception, String message, String topic, int partition, lo
     private static final String STREAMS = "__streams.errors.";
     private static final String CONNECT = "__connect.errors.";
     private static final String RETRY = "splashdam.retry.";
-    private static final String STEP = RETRY + "step";
-    private static final Pattern STEP_AND_TASK = Pattern.compile("([\\w.-]+-store)/(\\d{1,9})");
+    static final String STEP = RETRY + "step";
+    private static final Pattern STEP_AND_TASK = Pattern.compile("([\\w.-]+-store)/(\\d{1,9})/.*");
     private static final int MAX_TEXT_BYTES = 300;
 
     /** Matches quoted values, and words with a digit such as numbers and ids. */

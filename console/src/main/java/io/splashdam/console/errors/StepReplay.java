@@ -1,5 +1,8 @@
 package io.splashdam.console.errors;
 
+import io.splashdam.console.http.Refusal;
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.splashdam.console.read.Readers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.Broker;
@@ -41,6 +44,32 @@ final class StepReplay extends Replay {
         this.changelog = changelog;
     }
 
+    /** Returns the changelog of a step, or refuses the replay if its application has given the step up. */
+    static TopicImage changelogOf(String step, Broker broker, Readers readers) {
+        TopicImage changelog = broker.image().topic(step + "-changelog");
+        boolean isGivenUp = false;
+        // Both the id of the application and the name of the store may contain hyphens.
+        for (int at = step.indexOf('-'); at >= 0; at = step.indexOf('-', at + 1)) {
+            TopicImage definitions = broker.image().topic(step.substring(0, at) + "-store-definitions");
+            isGivenUp |= definitions != null && isGivenUp(step.substring(at + 1), readers.open(definitions));
+        }
+        if (changelog == null || isGivenUp) {
+            throw Refusal.conflict("No application has the retry with the store " + step + " any more. Restore its name in the topology, or dismiss the letters.");
+        }
+        return changelog;
+    }
+
+    private static boolean isGivenUp(String store, TopicReader definitions) {
+        var last = new AtomicBoolean();
+        definitions.read(0, definitions.start(0), definitions.stableEnd(0), (record, outcome) -> {
+            byte[] value = record.valueCopy();
+            if (!outcome.isUncommitted() && Arrays.equals(record.keyCopy(), store.getBytes(UTF_8))) {
+                last.set(value != null && new String(value, UTF_8).lines().anyMatch("given.up=true"::equals));
+            }
+        });
+        return last.get();
+    }
+
     @Override
     int partition(Letter letter) {
         return 0;
@@ -49,8 +78,11 @@ final class StepReplay extends Replay {
     @Override
     @Nullable
     NewRecord prepare(Letter letter, NewRecord dead) {
-        if (letter.originalPartition() >= changelog.partitions()) {
-            return refuse("The task of the dead letter no longer exists.");
+        String task = letter.originalPartition() + "/" + changelog.id();
+        byte[] step = (letter.cause().step() + "/" + task).getBytes(UTF_8);
+        if (letter.originalPartition() >= changelog.partitions()
+                || dead.headers().stream().noneMatch(header -> header.key().equals(Failure.STEP) && Arrays.equals(header.value(), step))) {
+            return refuse("The application has been reset since, so it has probably processed the record again. Dismiss the letter.");
         }
         byte[] value = value(dead);
         List<RecordHeader> headers = new ArrayList<>();
@@ -65,7 +97,6 @@ final class StepReplay extends Replay {
             }
         }
         headers.add(new RecordHeader(KEY, dead.key()));
-        byte[] task = (changelog.id() + "/" + letter.originalPartition()).getBytes(UTF_8);
-        return new NewRecord(dead.timestampMs(), task, value, headers);
+        return new NewRecord(dead.timestampMs(), task.getBytes(UTF_8), value, headers);
     }
 }

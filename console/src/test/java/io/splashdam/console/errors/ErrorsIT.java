@@ -197,6 +197,7 @@ class ErrorsIT {
                             () -> assertThat(api.get("overview").body())
                                     .contains(
                                             "The last failure was java.io.UncheckedIOException from java.net.ConnectException"));
+            assertThat(api.get("streams/checkout/stores/KSTREAM-RETRY-0000000001-store").error(400)).contains("wait to be forwarded");
             try (Browser browser = Browser.open(api.console(), "streams/checkout?step=node:KSTREAM-RETRY-0000000001")) {
                 browser.see("In flight").see("ConnectException");
             }
@@ -212,7 +213,7 @@ class ErrorsIT {
                 0,
                 "a",
                 "v",
-                "splashdam.retry.step=other-charge-store/0",
+                "splashdam.retry.step=other-charge-store/0/id",
                 "__streams.errors.topic=orders",
                 "__streams.errors.partition=1",
                 "__streams.errors.offset=" + offset);
@@ -230,7 +231,7 @@ class ErrorsIT {
                 "a",
                 "v",
                 "__streams.errors.topic=orders",
-                "splashdam.retry.step=other-charge-store/0");
+                "splashdam.retry.step=other-charge-store/0/id");
 
         assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("other-charge-store");
         assertThat(node.client().partitionCount("other-charge-store-replay")).isNotPositive();

@@ -1,8 +1,9 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
+import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
-import io.splashdam.streams.engine.delay.Retrying;
 import io.splashdam.streams.engine.runtime.EndOffsetCheck;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.OpenCallsCheck;
@@ -35,7 +36,7 @@ public record CatchUp(Lifecycle app) {
         ProcessorTopology resolved = app.started().checkTopics();
         EndOffsetCheck inputs = check(topicsOfTasks(resolved));
         if (!awaitCommitted(inputs, deadlineNs)
-                || (Retrying.hasDeadLetters(resolved)
+                || (mayTakeReplays(resolved)
                         && !(awaitThreads(StreamThread::followReplays, deadlineNs)
                                 && awaitCommitted(inputs, deadlineNs)))) {
             return false;
@@ -67,6 +68,12 @@ public record CatchUp(Lifecycle app) {
             }
         }
         return true;
+    }
+
+    private static boolean mayTakeReplays(ProcessorTopology resolved) {
+        return resolved.subTopologies().stream()
+                .flatMap(part -> part.nodes().stream())
+                .anyMatch(node -> node instanceof ProcessorNode processor && processor.operator().orderUse() == OrderUse.DELAYS);
     }
 
     /** Returns true if the records of a sub-topology can return to it through topics. */

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.async;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.metrics.CallMeter;
@@ -35,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread.
  */
 public final class AsyncOperator implements DeferringOperator {
+    private static final Logger log = LoggerFactory.getLogger(AsyncOperator.class);
+    private static final long OVERDUE_MS = 20_000;
+
     private final String name;
     private final String label;
     private final Output output;
@@ -55,6 +60,7 @@ public final class AsyncOperator implements DeferringOperator {
     /** The number of records that have not been forwarded. */
     private int held;
 
+    private long warnedMs = Long.MIN_VALUE;
     private final CallMeter meter;
 
     /** The calls in flight and those between two attempts, the oldest first. */
@@ -186,6 +192,7 @@ public final class AsyncOperator implements DeferringOperator {
         }
         long nowMs = thread.nowMs();
         timeOut(nowMs);
+        warnIfOverdue(nowMs);
         for (Call call = pausing.peek(); call != null && call.retryMs <= nowMs; call = pausing.peek()) {
             pausing.remove();
             attempt(call);
@@ -198,6 +205,14 @@ public final class AsyncOperator implements DeferringOperator {
         begin();
         measure();
         return hasForwarded;
+    }
+
+    private void warnIfOverdue(long nowMs) {
+        Call oldest = open.isEmpty() ? null : open.iterator().next();
+        if (oldest != null && nowMs - Math.max(oldest.beganMs, warnedMs) >= OVERDUE_MS) {
+            warnedMs = nowMs;
+            log.warn("{} has a call that has been open for {} s: {}", label, (nowMs - oldest.beganMs) / 1000, oldest.describe());
+        }
     }
 
     private void measure() {

@@ -21,6 +21,7 @@ final class Call implements CallMeter.OpenCall {
     final @Nullable Object value;
 
     private final Row row;
+    private final boolean isAwaited;
 
     private @Nullable QueuedCall<Call> place;
     final WaitingRecords.Entry entry;
@@ -51,6 +52,7 @@ final class Call implements CallMeter.OpenCall {
                 in.timestampMs(),
                 in.headers(),
                 origin == null ? null : origin.copy());
+        this.isAwaited = among.isOrdered();
         this.entry = among.add(row);
     }
 
@@ -89,7 +91,7 @@ final class Call implements CallMeter.OpenCall {
     public String describe() {
         Origin origin = row.origin();
         String id = origin == null ? null : origin.id();
-        return (id != null ? id : "a record with the timestamp " + row.timestampMs()) + ", attempt " + attempts;
+        return (id != null ? id : "a record with the timestamp " + row.timestampMs()) + ", attempt " + attempts + (isAwaited ? "; all later records wait for it, because a later operator observes their order" : "");
     }
 
     /** Returns the record as it has arrived. */

@@ -29,17 +29,21 @@ public final class Attempts {
     /** The name of the retry operator. A record may pass through several of them. */
     public static final String NAME = "splashdam.retry.name";
 
-    /** In a dead letter: the step and the partition of its task, such as {@code shop-charge-store/3} (ADR 103). */
+    /** In a dead letter: {@code STEP/TASK_PARTITION/CHANGELOG_TOPIC_ID} (ADR 103). */
     public static final String STEP = "splashdam.retry.step";
 
     /** In a dead letter: the id that a call has received. */
     public static final String ID = "splashdam.retry.id";
+
+    /** In a dead letter: the timestamp of the record, which a topic with {@code LogAppendTime} replaces. */
+    public static final String TIMESTAMP = "splashdam.retry.timestamp";
 
     private Attempts() {}
 
     /** Returns the headers of a dead letter, with those that a replay needs. They follow those of the failure. */
     static List<Header> ofDeadLetter(Headers failure, String step, Row in) {
         failure.remove(STEP).remove(ID).add(STEP, bytes(step));
+        failure.remove(TIMESTAMP).add(TIMESTAMP, bytes(Long.toString(in.timestampMs())));
         Position position = Position.of(in);
         if (position != null) {
             failure.remove(ORIGIN).add(ORIGIN, bytes(position.toString()));
@@ -60,8 +64,11 @@ public final class Attempts {
                 .remove(NAME)
                 .remove(STEP)
                 .remove(ID);
+        kept.remove(TIMESTAMP);
+        String first = text(headers, TIMESTAMP);
+        long firstMs = first != null && first.matches("\\d{1,18}") ? Long.parseLong(first) : timestampMs;
         Origin origin = Origin.unknown().withId(text(headers, ID));
-        return new Row(key, value, timestampMs, List.of(kept.toArray()), origin);
+        return new Row(key, value, firstMs, List.of(kept.toArray()), origin);
     }
 
     /** Returns the number of the current attempt. Headers of other retry operators are ignored. */

@@ -20,7 +20,6 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.DeadLetter;
 import io.splashdam.streams.errors.ErrorHandlerContext;
 import io.splashdam.streams.errors.internals.DefaultErrorHandlerContext;
@@ -56,6 +55,8 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
     private final CallMeter meter;
     private final RawStore store;
     private final String step;
+    private final String key;
+    private final boolean takesReplays;
     private final Codec<?> letterKeys;
     private final Codec<?> letterValues;
     private long retries;
@@ -93,6 +94,9 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
         output.setFailureHandler(this);
         this.store = context.store(store);
         this.step = context.applicationId() + "-" + taskProgress.storedName(store);
+        // The letters of an earlier topology can still be replayed.
+        this.takesReplays = plan.deadLetterTopic() != null || this.store.get(HeldRecords.OWNER_KEY) != null;
+        this.key = taskId.partition() + "/" + (takesReplays ? context.changelogId(store) : "");
         String letters = Objects.requireNonNullElse(plan.deadLetterTopic(), "");
         Serde<?> keys = keySerde == null ? context.defaultKeySerde() : keySerde;
         Serde<?> values = valueSerde == null ? context.defaultValueSerde() : valueSerde;
@@ -107,14 +111,6 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
     public static OperatorFactory of(
             String store, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde, RetryPolicy plan) {
         return OperatorFactory.withoutUserCode(context -> new Retrying(context, store, keySerde, valueSerde, plan));
-    }
-
-    /** Returns true if a topology has a retry with dead letters. */
-    public static boolean hasDeadLetters(ProcessorTopology topology) {
-        return topology.subTopologies().stream()
-                .flatMap(part -> part.sinks().stream())
-                .anyMatch(sink -> sink.parents().size() == 1
-                        && sink.name().equals(sink.parents().get(0) + NODE_SUFFIX));
     }
 
     @Override
@@ -132,7 +128,13 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
             meter.onRetry(label, cause);
             held.hold(dueMs, in.withHeaders(Attempts.next(in.headers(), name, Position.of(in), cause)));
             addRetries(1);
-        } else if (plan.deadLetterTopic() != null) {
+        } else {
+            fail(operator, in, cause);
+        }
+    }
+
+    private void fail(String operator, Row in, Exception cause) {
+        if (plan.deadLetterTopic() != null) {
             writeDeadLetter(operator, in, cause);
         } else {
             giveUp(operator, in, cause);
@@ -162,13 +164,22 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
                 null,
                 null);
         drops.add(Cause.DEAD_LETTER, in);
+        if (store.get(HeldRecords.OWNER_KEY) == null) {
+            // The check of changes protects the name of a store only if that has data.
+            save(cursor());
+        }
         output.forwardToExcluded(in.withHeaders(
-                Attempts.ofDeadLetter(DeadLetter.headers(place, cause), step + "/" + taskId.partition(), in)));
+                Attempts.ofDeadLetter(DeadLetter.headers(place, cause), step + "/" + key, in)));
     }
 
     @Override
     public @Nullable ReplayTarget replayTarget() {
-        return plan.deadLetterTopic() == null ? null : this;
+        return takesReplays ? this : null;
+    }
+
+    @Override
+    public String key() {
+        return key;
     }
 
     @Override
@@ -197,12 +208,16 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
                 row.value().get();
             } catch (UnreadableRecord e) {
                 // A user has edited the value, or changed its class. Stopping would block all later starts.
-                writeDeadLetter(name, withFirstOrigin(row), e.failure());
+                fail(name, withFirstOrigin(row), e.failure());
                 continue;
             }
             held.hold(taskProgress.wallClockMs(), row);
             addRetries(1);
         }
+        save(next);
+    }
+
+    private void save(Cursor next) {
         store.put(HeldRecords.OWNER_KEY, (next.topicId() + "@" + next.offset()).getBytes(StandardCharsets.UTF_8));
     }
 

@@ -46,6 +46,9 @@ public interface OperatorContext {
     /** Returns a store that is connected to the node. */
     RawStore store(String name);
 
+    /** Returns the id of the changelog topic of a store, or an empty text if it is unknown. It may ask the log. */
+    String changelogId(String store);
+
     /** Gives all records of a store's changelog a header. Must be called while the task is built. */
     void setChangelogHeader(String store, Header header);
 

@@ -21,6 +21,9 @@ public interface ReplayTarget {
     @SuppressWarnings("ArrayRecordComponent")
     record Letter(long timestampMs, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {}
 
+    /** Returns the key of the records for this task: {@code PARTITION/CHANGELOG_TOPIC_ID}. A reset changes it. */
+    String key();
+
     Cursor cursor();
 
     /** Stores the letters that lie between {@link #cursor} and {@code next}. Both belong to the next commit. */

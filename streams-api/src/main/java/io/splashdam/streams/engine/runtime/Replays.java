@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
+import org.apache.kafka.common.errors.AuthorizationException;
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.operator.ReplayTarget;
@@ -20,21 +22,19 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes replayed dead letters to the {@code retry} steps of a thread's tasks (ADR 103). The console writes them to a
  * topic with one partition:
  *
  * <pre>
- *   STEP-replay    key: CHANGELOG_TOPIC_ID/TASK_PARTITION    value, timestamp, headers: those of the letter
+ *   STEP-replay    key: TASK_PARTITION/CHANGELOG_TOPIC_ID    value, timestamp, headers: those of the letter
  * </pre>
  *
  * <p>Owned by the stream thread. The topics are read in the background.
  */
 final class Replays {
-    private static final Logger log = LoggerFactory.getLogger(Replays.class);
+    private static final RepeatLog log = RepeatLog.of(Replays.class);
 
     /** Holds the key of the letter. */
     private static final String KEY_HEADER = "splashdam.retry.key";
@@ -42,27 +42,21 @@ final class Replays {
     private static final long POLL_MS = 2_000;
 
     private final LogClient logClient;
-    private List<Target> targets = List.of();
+    private List<ReplayTarget> targets = List.of();
     private @Nullable Executor background;
     private Runnable wakeup = () -> {};
-    private @Nullable CompletableFuture<Map<Cursor, Page>> request;
+    private @Nullable CompletableFuture<Response> request;
     private long requestedMs;
     private long requests;
 
     /** The number of the last request that has found nothing. */
     private long emptyRequest;
 
-    private volatile boolean isFailing;
-
-    private record Target(int partition, ReplayTarget step) {}
-
     /** @param letters by the keys of their records */
-    private record Page(String changelogId, Map<String, List<Letter>> letters, Cursor next) {
-        /** Letters for an earlier changelog are skipped, because a reset has processed their records again. */
-        List<Letter> of(int partition) {
-            return letters.getOrDefault(changelogId + "/" + partition, List.of());
-        }
-    }
+    private record Page(Map<String, List<Letter>> letters, Cursor next) {}
+
+    /** @param isComplete false if a topic could not be read */
+    private record Response(Map<Cursor, Page> pages, boolean isComplete) {}
 
     Replays(LogClient logClient) {
         this.logClient = logClient;
@@ -74,10 +68,7 @@ final class Replays {
     }
 
     void setTasks(List<Task> tasks) {
-        targets = tasks.stream()
-                .flatMap(task ->
-                        task.replayTargets().map(step -> new Target(task.id().partition(), step)))
-                .toList();
+        targets = tasks.stream().flatMap(Task::replayTargets).toList();
     }
 
     /** Passes on what has been read, and starts the next request if it is due. Returns true if a store has changed. */
@@ -96,9 +87,10 @@ final class Replays {
 
     private void beginRequest(Executor reader) {
         Set<Cursor> cursors =
-                targets.stream().map(target -> target.step().cursor()).collect(Collectors.toSet());
+                targets.stream().map(ReplayTarget::cursor).collect(Collectors.toSet());
         request = CompletableFuture.supplyAsync(() -> readAll(cursors), reader);
-        var unused = request.thenRun(wakeup);
+        var unused = request.thenAccept(response -> {
+ if (response.isComplete()) { wakeup.run(); } });
         requests++;
     }
 
@@ -107,13 +99,13 @@ final class Replays {
         long before = requests;
         return () -> targets.isEmpty()
                 || (hasFoundNothingSince(before)
-                        && targets.stream().noneMatch(target -> target.step().hasDueRecords()));
+                        && targets.stream().noneMatch(ReplayTarget::hasDueRecords));
     }
 
     /** Makes its own requests, because a paused thread does not poll. */
     private boolean hasFoundNothingSince(long before) {
-        if (request != null && request.isDone() && request.join().isEmpty()) {
-            emptyRequest = requests;
+        if (request != null && request.isDone() && request.join().pages().isEmpty()) {
+            deliver(request.join());
             request = null;
         }
         if (request == null && emptyRequest <= before && background != null) {
@@ -123,32 +115,31 @@ final class Replays {
     }
 
     /** A task that has been restored since the request began takes only a page that begins at its own cursor. */
-    private boolean deliver(Map<Cursor, Page> pages) {
-        if (pages.isEmpty()) {
+    private boolean deliver(Response response) {
+        if (response.pages().isEmpty() && response.isComplete()) {
             emptyRequest = requests;
-            return false;
         }
-        for (Target target : targets) {
-            Page page = pages.get(target.step().cursor());
+        for (ReplayTarget target : targets) {
+            Page page = response.pages().get(target.cursor());
             if (page != null) {
-                target.step().replay(page.of(target.partition()), page.next());
+                target.replay(page.letters().getOrDefault(target.key(), List.of()), page.next());
             }
         }
-        return true;
+        return !response.pages().isEmpty();
     }
 
-    private Map<Cursor, Page> readAll(Set<Cursor> cursors) {
+    private Response readAll(Set<Cursor> cursors) {
         Map<Cursor, Page> pages = new HashMap<>();
         try {
             cursors.forEach(cursor -> pages.computeIfAbsent(cursor, this::read));
-            isFailing = false;
+            return new Response(pages, true);
         } catch (RuntimeException e) {
-            if (!isFailing && !Thread.currentThread().isInterrupted()) {
+            if (!Thread.currentThread().isInterrupted()) {
                 log.warn("Replayed dead letters wait until their topic can be read: {}", e.getMessage());
             }
-            isFailing = true;
+            // Without the permission to see the topic, an application could never catch up.
+            return new Response(pages, e.getCause() instanceof AuthorizationException);
         }
-        return pages;
     }
 
     /** Returns null if there are no further records. */
@@ -165,9 +156,7 @@ final class Replays {
             long next = from < reader.endOffset() ? reader.read(from, letters) : from;
             return next <= offset
                     ? null
-                    : new Page(
-                            logClient.topicId(cursor.step() + "-changelog"),
-                            letters.byKey,
+                    : new Page(letters.byKey,
                             new Cursor(cursor.step(), topicId, next));
         }
     }

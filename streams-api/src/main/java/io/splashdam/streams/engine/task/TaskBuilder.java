@@ -579,6 +579,11 @@ public final class TaskBuilder {
         }
 
         @Override
+        public String changelogId(String store) {
+            return environment.topicId().apply(environment.changelogTopic().apply(store));
+        }
+
+        @Override
         public void setChangelogHeader(String store, Header header) {
             changelogHeaders.put(store, header);
         }

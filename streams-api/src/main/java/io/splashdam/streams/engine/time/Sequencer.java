@@ -116,6 +116,8 @@ public final class Sequencer {
     /**
      * Keeps a hold until the records that it has released have passed all operators. If a retry passes the record of 12:00
      * to a call, later windows stay at 12:00 although the retry no longer has that record.
+     *
+     * <p>Each record that waits is of the present {@link #epoch} or of the last one. So the least hold of these two epochs covers it.
      */
     final class DelayedHold {
         private long seenEpoch;
@@ -123,8 +125,8 @@ public final class Sequencer {
         private long inEpochMs = WatermarkInput.NONE;
         private long inLastEpochMs = WatermarkInput.NONE;
 
-        /** Returns the hold that applies, given the present one. Called between records. */
-        long of(long heldMs) {
+        /** Notes the present hold, and returns the one that applies. Called between records. */
+        long update(long heldMs) {
             if (isSettled()) {
                 set(heldMs);
             } else if (seenEpoch != epoch) {

@@ -282,7 +282,7 @@ public final class TaskClock {
         if (step.before != null) {
             // Records that a restart has restored need not wait until their writers are known again.
             boolean isKnown = sequencer.isSettled() || clock.knowsHoldsBefore.getAsBoolean();
-            heldMs = isKnown ? step.before.of(heldMs) : step.before.heldMs();
+            heldMs = isKnown ? step.before.update(heldMs) : step.before.heldMs();
         }
         for (int i = 0; i < clock.inputs.size(); i++) {
             heldMs = Math.min(heldMs, clock.inputs.get(i).heldMs);
@@ -295,7 +295,7 @@ public final class TaskClock {
             clock.timeMs = timeMs;
             hasForwarded = receiver.onWatermark(clock.node, timeMs);
         }
-        clock.heldMs = step.own == null ? heldMs : Math.min(heldMs, step.own.of(clock.ownHold.getAsLong()));
+        clock.heldMs = step.own == null ? heldMs : Math.min(heldMs, step.own.update(clock.ownHold.getAsLong()));
         return hasForwarded;
     }
 }
