@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +84,7 @@ public final class Recovery {
     /** Opens the expected logs, and replays the journal if the last shutdown was not clean. */
     public RecoveryReport run(Map<TopicIdPartition, LogConfig> expected) throws IOException {
         for (Map.Entry<TopicIdPartition, LogConfig> each : expected.entrySet()) {
-            open(each.getKey(), each.getValue());
+            open(each.getKey(), each.getValue(), expected.keySet());
         }
         if (lastRun.journal != null) {
             replay(lastRun.journal);
@@ -106,7 +107,7 @@ public final class Recovery {
                 checkpoint.isClean(), logs.size(), entries, rewrittenBytes, cutBytes, strays(expected));
     }
 
-    private void open(TopicIdPartition id, LogConfig config) throws IOException {
+    private void open(TopicIdPartition id, LogConfig config, Set<TopicIdPartition> expected) throws IOException {
         CheckpointEntry.Key key = CheckpointEntry.Key.of(id);
         String directory = services.directoryOf(id);
         UUID owner = PartitionMetadata.read(disk, directory);
@@ -114,12 +115,23 @@ public final class Recovery {
             // A log is only in the checkpoint while it has the directory, so an almost equal topic id there is damage.
             if (lastRun.checkpointOf(key) != null && (owner == null || isAlmostEqual(owner, id.topicId()))) {
                 disk.delete(directory + '/' + PartitionMetadata.FILE);
+            } else if (owner == null && disk.exists(directory) && hadOtherLog(id.partition(), expected)) {
+                // The records may be those of a deleted topic with the same name.
+                unassigned.removal().makeRoom(directory, id.topicId());
             } else {
                 unassigned.remove(directory, owner);
             }
             PartitionMetadata.requireOwned(disk, directory, id);
         }
         recoveries.put(key, new LogRecovery(id, config, services, durabilitySteps, lastRun, nowMs));
+    }
+
+    /** Returns whether the checkpoint has a log with this partition number that is no longer expected. */
+    private boolean hadOtherLog(int partition, Set<TopicIdPartition> expected) {
+        Set<CheckpointEntry.Key> keys =
+                expected.stream().map(CheckpointEntry.Key::of).collect(Collectors.toSet());
+        return checkpoint.entries().stream()
+                .anyMatch(each -> each.partition() == partition && !keys.contains(each.key()));
     }
 
     private static boolean isAlmostEqual(UUID one, UUID other) {

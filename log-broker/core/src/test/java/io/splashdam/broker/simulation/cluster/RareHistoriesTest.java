@@ -114,6 +114,21 @@ class RareHistoriesTest {
     }
 
     @Test
+    void aLogWithoutItsTopicIdIsNotTakenOverByANewTopicWithTheSameName() throws IOException {
+        Script script = new Script(List.of(1, 2), 1, Map.of());
+        script.commit("old");
+        script.cluster.time.runFor(3_000);
+        script.fail(2, KILL);
+        script.cluster.machine(2).disk().delete("logs/t-0/partition.metadata");
+        script.controller.deleteTopic(script.partition.id.topicId());
+        script.controller.createTopic("t", Map.of("min.insync.replicas", "1"), List.of(List.of(1, 2)));
+
+        script.start(2);
+
+        assertThat(script.cluster.machine(2).disk().list("set-aside")).hasSize(1);
+    }
+
+    @Test
     void theFirstSegmentOfANewReplicaDoesNotExpireAtOnce() throws IOException {
         Script script = new Script(List.of(1), 1, Map.of());
         script.commit("deleted", "kept");
