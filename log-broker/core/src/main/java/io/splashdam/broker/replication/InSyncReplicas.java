@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +116,7 @@ public final class InSyncReplicas {
         if (follower.endOffset() < Math.max(highWatermark, epochStartOffset) || !isEligible(replicaId, follower)) {
             return null;
         }
+        follower.onJoining();
         List<Integer> larger = new ArrayList<>(state.isr());
         larger.add(replicaId);
         return propose(larger);
@@ -137,12 +139,13 @@ public final class InSyncReplicas {
             isRetryDue = false;
             return repeated;
         }
-        List<Integer> smaller = new ArrayList<>(state.isr());
-        followers.forEach((id, follower) -> {
-            if (!follower.hasCaughtUpSince(nowMs - maxLagMs, leaderEnd)) {
-                smaller.remove(id);
-            }
-        });
+        long sinceMs = nowMs - maxLagMs;
+        List<Integer> smaller = isrWith(follower -> follower.hasCaughtUpSince(sinceMs, leaderEnd));
+        if (smaller.size() < state.requiredInSync(minIsr)) {
+            // Without the slow followers nothing would be committed, and they would join again at the high watermark.
+            smaller = isrWith(
+                    follower -> follower.hasCaughtUpSince(sinceMs, leaderEnd) || follower.hasAdvancedSince(sinceMs));
+        }
         if (!refused.isEmpty()) {
             Collections.rotate(smaller, 1);
         }
@@ -150,6 +153,17 @@ public final class InSyncReplicas {
         return smaller.equals(state.isr()) && !state.isRecovering() && !hasObsoleteEligibleLeaders()
                 ? null
                 : propose(smaller);
+    }
+
+    /** Returns the leader and the in-sync followers that meet a condition. */
+    private List<Integer> isrWith(Predicate<FollowerProgress> condition) {
+        List<Integer> isr = new ArrayList<>(state.isr());
+        followers.forEach((id, follower) -> {
+            if (!condition.test(follower)) {
+                isr.remove(id);
+            }
+        });
+        return isr;
     }
 
     /**

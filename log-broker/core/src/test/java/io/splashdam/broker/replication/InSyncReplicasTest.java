@@ -61,6 +61,41 @@ class InSyncReplicasTest {
     }
 
     @Test
+    void aFollowerThatIsAlwaysThreeFetchesBehindStaysInSync() {
+        var replicas = leader(1, 1, 2);
+        for (int i = 1; i <= 50; i++) {
+            replicas.onFetch(fetch(2, 99 + i), 102 + i, i * 100L);
+
+            assertThat(replicas.tick(102 + i, i * 100L)).isNull();
+        }
+    }
+
+    @Test
+    void slowFollowersStayIfTooFewWouldRemainButSilentOnesDoNot() {
+        var replicas = leader(2, 1, 2, 3);
+        replicas.onFetch(fetch(2, 100), 900, 0);
+        replicas.onFetch(fetch(3, 100), 900, 0);
+        replicas.onFetch(fetch(2, 101), 900, 2_000);
+        replicas.onFetch(fetch(3, 101), 900, 2_000);
+        assertThat(replicas.tick(900, 2_000)).isNull();
+
+        replicas.onFetch(fetch(2, 102), 900, 4_000);
+        replicas.onFetch(fetch(3, 101), 900, 4_000);
+
+        assertThat(replicas.tick(900, 4_000).isr()).containsOnlyKeys(1, 2);
+    }
+
+    @Test
+    void aFollowerThatHasJoinedGetsTheFullLagTime() {
+        var replicas = leader(1, 1);
+        replicas.onFetch(fetch(2, 100), 900, 5_000);
+        replicas.onResult(replicas.expand(2, 100), new IsrChange.Result(ErrorCode.NONE, 5, 1, List.of(1, 2)));
+
+        assertThat(replicas.tick(900, 6_000)).isNull();
+        assertThat(replicas.tick(900, 6_001).isr()).containsOnlyKeys(1);
+    }
+
+    @Test
     void aFollowerJoinsOnlyWithEverythingThatThePreviousLeaderMayHaveCommitted() {
         var replicas = leader(1, 1, 2);
 
