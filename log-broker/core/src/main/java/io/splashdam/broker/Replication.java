@@ -16,12 +16,14 @@ import io.splashdam.broker.log.LogCheckpoint;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.metrics.ThrottleMetrics;
 import io.splashdam.broker.observe.Metrics;
+import io.splashdam.broker.partition.Backpressure;
 import io.splashdam.broker.partition.LeaderServices;
 import io.splashdam.broker.partition.Leadership;
 import io.splashdam.broker.partition.LeadershipListener;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.replication.IsrChannel;
+import io.splashdam.broker.replication.ReplicationWindow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -129,7 +131,15 @@ final class Replication implements MetadataListener, AutoCloseable {
                 (opened, state) -> Partition.follower(opened, NO_EPOCH, checkpoint.restore(opened)));
         uncleanRecovery = new UncleanRecovery(storage, registered, peers, controller, stepAside);
         throttles = Throttles.of(storage.config(), scheduler::nowMs);
-        leaderServices = new LeaderServices(controller, id -> image.broker(id), scheduler::nowMs, config.maxLagMs());
+        leaderServices = new LeaderServices(
+                controller,
+                id -> image.broker(id),
+                scheduler::nowMs,
+                config.maxLagMs(),
+                new Backpressure(
+                        ReplicationWindow.Limits.of(
+                                config.maxLagMs(), config.partitionMaxBytes(), config.responseMaxBytes()),
+                        scheduler::nowMs));
         fetcherServices = new ReplicaFetcher.Services(
                 leader -> peers.connectToLeader(leader, brokerEpoch),
                 storage.ring(),
@@ -346,6 +356,7 @@ final class Replication implements MetadataListener, AutoCloseable {
             }
             isFailed |= each.log().isFailed();
         }
+        leaderServices.backpressure().admitWaiting();
         fetchers.values().forEach(ReplicaFetcher::tick);
         if (isFailed && !hasFailed) {
             hasFailed = true;

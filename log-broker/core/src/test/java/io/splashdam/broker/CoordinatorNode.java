@@ -26,11 +26,13 @@ import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.MemoryDisk;
+import io.splashdam.broker.partition.Backpressure;
 import io.splashdam.broker.partition.LeaderServices;
 import io.splashdam.broker.partition.NewProducers;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.replication.FollowerFetch;
+import io.splashdam.broker.replication.ReplicationWindow;
 import io.splashdam.broker.replication.Watermarks;
 import io.splashdam.broker.ring.InlineRing;
 import io.splashdam.broker.ring.RingLimits;
@@ -124,7 +126,8 @@ final class CoordinatorNode implements TransactionPeers, AutoCloseable {
                     (change, reply) -> {},
                     id -> new BrokerImage(id, 1, Map.of(), null, false, false),
                     () -> nowMs,
-                    30_000);
+                    30_000,
+                    new Backpressure(ReplicationWindow.Limits.of(30_000, 1 << 20, 10 << 20), () -> nowMs));
             partitions.put(Partition.leader(former.log(), state, MIN_ISR, former.committed(), services));
             coordinators.onElected(partition(name));
         } else {

@@ -11,6 +11,11 @@ import java.util.function.LongSupplier;
  * @param brokers looks up the registrations of followers
  * @param clockMs a monotonic clock
  * @param maxLagMs {@code replica.lag.time.max.ms}
+ * @param backpressure slows producers to the rate of the followers
  */
 public record LeaderServices(
-        IsrChannel controller, InSyncReplicas.Brokers brokers, LongSupplier clockMs, long maxLagMs) {}
+        IsrChannel controller,
+        InSyncReplicas.Brokers brokers,
+        LongSupplier clockMs,
+        long maxLagMs,
+        Backpressure backpressure) {}

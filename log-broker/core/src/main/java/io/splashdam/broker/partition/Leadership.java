@@ -5,7 +5,10 @@ import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.replication.FollowerFetch;
 import io.splashdam.broker.replication.InSyncReplicas;
 import io.splashdam.broker.replication.IsrChange;
+import io.splashdam.broker.replication.ReplicationWindow;
 import io.splashdam.broker.replication.Watermarks;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Leadership {
     static final String NOT_LEADER = "This broker is not the leader of the partition.";
+    private static final String TIMED_OUT =
+            "Not all followers have responded in time. Check them with `splashdam cluster`, or raise request.timeout.ms.";
 
     private final Partition partition;
     private final Watermarks watermarks;
@@ -24,7 +29,16 @@ public final class Leadership {
     private final InSyncReplicas replicas;
     private final Purgatory appends = new Purgatory();
     private final Purgatory deletions = new Purgatory();
+    private final Purgatory reservations = new Purgatory();
     private volatile boolean isUnderMinIsr;
+
+    /** Null if appends are committed or rejected without any follower. */
+    private volatile @Nullable ReplicationWindow window;
+
+    private List<Integer> windowIsr = List.of();
+
+    /** When the high watermark last advanced. */
+    private long progressMs;
 
     Leadership(Partition partition, Watermarks watermarks, PartitionImage state, LeaderServices services) {
         this.partition = partition;
@@ -37,6 +51,7 @@ public final class Leadership {
                 watermarks.flushedEnd(),
                 services.maxLagMs(),
                 services.brokers());
+        progressMs = nowMs();
     }
 
     /** Applies metadata of this leader epoch, and the current value of {@code min.insync.replicas}. */
@@ -70,8 +85,13 @@ public final class Leadership {
             send(replicas.tick(watermarks.flushedEnd(), nowMs()));
         }
         advance();
-        appends.expire(nowMs());
-        deletions.expire(nowMs());
+        // The client would send the records again, so an append does not time out while the followers are on their way.
+        if (isUnderMinIsr) {
+            appends.expire(progressMs, nowMs(), ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, this::describeUnderMinIsr);
+        } else {
+            appends.expire(progressMs, nowMs(), ErrorCode.REQUEST_TIMED_OUT, () -> TIMED_OUT);
+        }
+        deletions.expire(Long.MIN_VALUE, nowMs(), ErrorCode.REQUEST_TIMED_OUT, () -> TIMED_OUT);
     }
 
     private void send(@Nullable IsrChange change) {
@@ -85,15 +105,25 @@ public final class Leadership {
         advance();
     }
 
-    /** Notifies the callback when the high watermark has reached {@code offset}. Calls must be in the order of the log. */
+    /**
+     * Notifies the callback when the high watermark has reached {@code offset}. Calls must be in the order of the log.
+     *
+     * @param timeoutMs how long the high watermark may stand still
+     */
     public synchronized void awaitHighWatermark(long offset, long timeoutMs, CommitCallback callback) {
-        appends.add(offset, nowMs() + timeoutMs, callback);
+        appends.add(offset, nowMs(), timeoutMs, callback);
+        completeWaiting();
+    }
+
+    /** Releases a reservation when everything that is flushed now has been committed. */
+    synchronized void releaseAtCommit(Backpressure.Reservation reservation) {
+        reservations.add(watermarks.flushedEnd(), nowMs(), Long.MAX_VALUE, reservation);
         completeWaiting();
     }
 
     /** Notifies the callback when all followers that are online have deleted the records below {@code offset}. */
     public synchronized void awaitLowWatermark(long offset, long timeoutMs, CommitCallback callback) {
-        deletions.add(offset, nowMs() + timeoutMs, callback);
+        deletions.add(offset, nowMs(), timeoutMs, callback);
         completeWaiting();
     }
 
@@ -102,22 +132,45 @@ public final class Leadership {
         isUnderMinIsr = replicas.isUnderMinIsr();
         boolean hasAdvanced = !partition.isClosed()
                 && watermarks.advanceTo(replicas.committableOffset(watermarks.flushedEnd(), nowMs()));
+        selectWindow();
         completeWaiting();
         if (hasAdvanced) {
+            progressMs = nowMs();
             partition.notifyProgressListeners();
         }
     }
 
+    /** A partition leaves its window when its ISR changes, so that its backlog does not delay the other partitions. */
+    private void selectWindow() {
+        List<Integer> isr = partition.isClosed() || isUnderMinIsr
+                ? List.of()
+                : replicas.state().isr();
+        if (!isr.equals(windowIsr)) {
+            windowIsr = isr;
+            window = isr.size() > 1 ? backpressure().windowOf(Set.copyOf(isr)) : null;
+            reservations.failAll(ErrorCode.NONE, "");
+            backpressure().admitWaiting();
+        }
+    }
+
+    @Nullable
+    ReplicationWindow window() {
+        return window;
+    }
+
+    Backpressure backpressure() {
+        return services.backpressure();
+    }
+
     private void completeWaiting() {
         appends.completeUpTo(watermarks.highWatermark());
+        reservations.completeUpTo(window == null ? Long.MAX_VALUE : watermarks.highWatermark());
         if (deletions.size() > 0) {
             deletions.completeUpTo(replicas.lowWatermark(partition.startOffset()));
         }
         if (partition.isClosed()) {
             appends.failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER, NOT_LEADER);
             deletions.failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER, NOT_LEADER);
-        } else if (isUnderMinIsr && appends.size() > 0) {
-            appends.failAll(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, describeUnderMinIsr());
         }
     }
 

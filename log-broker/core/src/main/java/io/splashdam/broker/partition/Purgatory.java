@@ -4,6 +4,8 @@ import io.splashdam.broker.cluster.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Holds requests of one partition that wait for an offset, in the order of their arrival. They hold no records, and the
@@ -12,10 +14,10 @@ import java.util.List;
 final class Purgatory {
     private final Deque<Delayed> waiting = new ArrayDeque<>(2);
 
-    private record Delayed(long offset, long deadlineMs, CommitCallback callback) {}
+    private record Delayed(long offset, long sinceMs, long timeoutMs, CommitCallback callback) {}
 
-    void add(long offset, long deadlineMs, CommitCallback callback) {
-        waiting.add(new Delayed(offset, deadlineMs, callback));
+    void add(long offset, long sinceMs, long timeoutMs, CommitCallback callback) {
+        waiting.add(new Delayed(offset, sinceMs, timeoutMs, callback));
     }
 
     void completeUpTo(long offset) {
@@ -24,18 +26,15 @@ final class Purgatory {
         }
     }
 
-    void expire(long nowMs) {
+    /** Fails the requests whose timeout has passed both since their arrival and since {@code progressMs}. */
+    void expire(long progressMs, long nowMs, ErrorCode error, Supplier<String> message) {
         if (waiting.isEmpty()) {
             return;
         }
-        List<Delayed> expired =
-                waiting.stream().filter(each -> each.deadlineMs() <= nowMs).toList();
-        waiting.removeIf(each -> each.deadlineMs() <= nowMs);
-        expired.forEach(each -> each.callback()
-                .onNotCommitted(
-                        ErrorCode.REQUEST_TIMED_OUT,
-                        "Not all followers reached offset " + each.offset()
-                                + " in time. Check them with `splashdam cluster`, or raise request.timeout.ms."));
+        Predicate<Delayed> isExpired = each -> nowMs - Math.max(each.sinceMs(), progressMs) >= each.timeoutMs();
+        List<Delayed> expired = waiting.stream().filter(isExpired).toList();
+        waiting.removeIf(isExpired);
+        expired.forEach(each -> each.callback().onNotCommitted(error, message.get()));
     }
 
     void failAll(ErrorCode error, String message) {

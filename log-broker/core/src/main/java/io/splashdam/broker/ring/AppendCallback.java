@@ -33,7 +33,7 @@ public interface AppendCallback {
     /** Called on the flush thread if the append starts to wait for followers. The buffer may already be reused then. */
     default void onWaitingForFollowers() {}
 
-    /** Returns how long the append may wait for followers, before it fails with REQUEST_TIMED_OUT. */
+    /** Returns how long the append may wait for followers while the high watermark stands still. */
     default long timeoutMs() {
         return 30_000;
     }

@@ -345,7 +345,7 @@ public final class ApiRouter implements FrameHandler {
             RequestContext requestContext = session.begin(toProduce.header(), false, watch);
             requestContext.throttle().chargeProduce(bytes);
             produce.handle(
-                    connection, pending, frame, toProduce, requestContext, watch.begin(toProduce.header(), connection));
+                    session, pending, frame, toProduce, requestContext, watch.begin(toProduce.header(), connection));
             return requestContext.throttle();
         }
         frame.release();

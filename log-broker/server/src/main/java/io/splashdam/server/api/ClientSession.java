@@ -4,6 +4,7 @@ import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.partition.Backpressure;
 import io.splashdam.broker.quota.ClientQuotas;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.wire.RequestHeader;
@@ -19,6 +20,7 @@ final class ClientSession {
     private final Authorizer authorizer;
     private final ClientQuotas quotas;
     private final String host;
+    private final Backpressure.Sender sender = new Backpressure.Sender();
     private @Nullable Permissions permissions;
     private @Nullable Future<?> unmuting;
     private long mutedUntilNs;
@@ -62,6 +64,10 @@ final class ClientSession {
                         type -> quotas.find(type, user, clientId), delayMs -> mute(delayMs, timer.nowNs()));
         return new RequestContext(
                 header.version(), clientId, host, permissions, throttle, connection.turns(), connection);
+    }
+
+    Backpressure.Sender sender() {
+        return sender;
     }
 
     /** Stops reading requests, so that a client gains nothing by ignoring the throttle time (KIP-219). Responses are still sent. */

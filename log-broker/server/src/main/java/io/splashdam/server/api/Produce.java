@@ -84,12 +84,13 @@ final class Produce {
 
     /** Validates a request and appends its batches. Takes ownership of {@code frame}, which contains the records. */
     void handle(
-            Connection connection,
+            ClientSession session,
             PendingResponse pendingResponse,
             Frame frame,
             DecodedRequest.Produce decoded,
             RequestContext requestContext,
             RequestTimer.TimedRequest timedRequest) {
+        Connection connection = pendingResponse.connection();
         ProduceRequest request = decoded.request();
         ProduceResponse response = new ProduceResponse(request);
         int throttleMs = requestContext.throttle().throttleMs();
@@ -111,7 +112,7 @@ final class Produce {
                             validation.transaction,
                             ring,
                             timedRequest)
-                    .start(throttleMs, requestContext.permissions().owner());
+                    .start(throttleMs, requestContext.permissions().owner(), session.sender());
         });
     }
 

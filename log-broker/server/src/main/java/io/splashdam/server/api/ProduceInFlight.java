@@ -4,6 +4,8 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.routing.Verification;
 import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.partition.AppendRule;
+import io.splashdam.broker.partition.Backpressure;
+import io.splashdam.broker.partition.Leadership;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.ring.AppendCallback;
 import io.splashdam.broker.ring.PartitionBatches;
@@ -14,6 +16,8 @@ import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.PendingResponse;
 import io.splashdam.server.wire.DecodedRequest;
 import io.splashdam.server.wire.ProduceResponse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  *     ▲           │ ring full: the connection pauses, so that later requests do not overtake
  *     └── space ◄─┘
  * </pre>
+ *
+ * <p>In a cluster, a request that expects a response first waits until the replicas have room for it ({@link
+ * Backpressure}). The connection pauses in the meantime.
  *
  * <p>The first batches of a transaction in a partition need the consent of the transaction coordinator. The connection
  * pauses in the meantime. They are rejected if a marker overtakes them ({@link ProducedTransaction}).
@@ -47,6 +54,7 @@ final class ProduceInFlight {
     private final DecodedRequest.Produce decoded;
     private final ProduceResponse response;
     private final @Nullable PartitionBatches[] rows;
+    private final Backpressure.@Nullable Reservation[] reservations;
     private final Ring ring;
     private final RequestTimer.TimedRequest timedRequest;
 
@@ -88,6 +96,7 @@ final class ProduceInFlight {
         this.decoded = decoded;
         this.response = response;
         this.rows = rows;
+        this.reservations = new Backpressure.Reservation[rows.length];
         this.transaction = transaction;
         this.ring = ring;
         this.timedRequest = timedRequest;
@@ -96,9 +105,55 @@ final class ProduceInFlight {
     }
 
     /** Begins to append for a client. The response will report this throttle time. */
-    void start(int reportedThrottleMs, Owner client) {
+    void start(int reportedThrottleMs, Owner client, Backpressure.Sender sender) {
         owner = client;
         throttleMs = reportedThrottleMs;
+        List<Backpressure.Reservation> parts = decoded.request().acks() == ACKS_NONE ? List.of() : reserveRows();
+        // The fetches of followers must find memory, or the wait would never end.
+        long timeoutMs =
+                pendingResponse.usesLastMemory() ? 0 : decoded.request().timeoutMs();
+        if (parts.isEmpty()
+                || sender.admit(parts, timeoutMs, isAdmitted -> connection.execute(() -> onWaited(isAdmitted)))) {
+            append();
+        } else {
+            pause();
+        }
+    }
+
+    private List<Backpressure.Reservation> reserveRows() {
+        List<Backpressure.Reservation> parts = new ArrayList<>();
+        for (int row = 0; row < rows.length; row++) {
+            PartitionBatches append = rows[row];
+            Leadership leadership = append == null ? null : append.partition().leadership();
+            if (append != null && leadership != null) {
+                var part = new Backpressure.Reservation(
+                        leadership,
+                        append.batches().remaining(),
+                        decoded.request().acks() == ALL);
+                reservations[row] = part;
+                parts.add(part);
+            }
+        }
+        return parts;
+    }
+
+    private void onWaited(boolean isAdmitted) {
+        if (isAdmitted && connection.isOpen()) {
+            append();
+            return;
+        }
+        // The later requests must not overtake this one. The client sends them again on a new connection.
+        connection.drain();
+        for (int row = 0; row < rows.length; row++) {
+            if (rows[row] != null) {
+                response.fail(row, ErrorCode.REQUEST_TIMED_OUT, Backpressure.REFUSAL);
+                rows[row] = null;
+            }
+        }
+        offer();
+    }
+
+    private void append() {
         if (transaction == null || transaction.isOpenEverywhere(rows)) {
             submit();
         } else {
@@ -157,6 +212,7 @@ final class ProduceInFlight {
     private boolean offerRow(int row) {
         PartitionBatches append = rows[row];
         if (append == null) {
+            cancelReservation(row);
             releaseRow();
             completeRow();
             return true;
@@ -165,6 +221,13 @@ final class ProduceInFlight {
         AppendRule rule =
                 verification != null && transaction != null ? transaction.verified(append, requested) : requested;
         return ring.tryAppend(append.partition(), append.batches(), rule, new Row(append.partition(), row));
+    }
+
+    private void cancelReservation(int row) {
+        Backpressure.Reservation reservation = reservations[row];
+        if (reservation != null) {
+            reservation.onRejected();
+        }
     }
 
     /** Pauses the connection, so that later requests do not overtake this one. */
@@ -248,12 +311,20 @@ final class ProduceInFlight {
         @Override
         public void onAppended(long baseOffset, long logAppendTimeMs) {
             response.succeed(row, baseOffset, logAppendTimeMs, partition.startOffset());
+            Backpressure.Reservation reservation = reservations[row];
+            if (reservation != null) {
+                reservation.onCommitted();
+            }
             release();
             completeRow();
         }
 
         @Override
         public void onWaitingForFollowers() {
+            Backpressure.Reservation reservation = reservations[row];
+            if (reservation != null) {
+                reservation.onWaitingForFollowers();
+            }
             release();
         }
 
@@ -265,6 +336,7 @@ final class ProduceInFlight {
         @Override
         public void onRejected(ErrorCode error, String message) {
             response.fail(row, error, message);
+            cancelReservation(row);
             release();
             completeRow();
         }

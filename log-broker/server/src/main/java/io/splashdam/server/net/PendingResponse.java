@@ -80,6 +80,11 @@ public final class PendingResponse {
         return isHeld;
     }
 
+    /** Returns whether the frame is in the part of {@code queued.max.request.bytes} that is kept for small requests. */
+    public boolean usesLastMemory() {
+        return frameBytes <= MemoryBudget.SMALL_BYTES && !share.requests().hasSpareRoom(0);
+    }
+
     /** Returns whether the response may contain copies of what could also be sent from a file. Thread-safe. */
     public boolean hasSpareMemory() {
         return !share.responses().holdsMoreThan(0.25);

@@ -104,7 +104,9 @@ class MalformedFrameIT {
         for (int attempt = 0; attempt < 4 && ratio >= 2; attempt++) {
             ratio = (double) cpuNs(frame) / cpuNs(harmless);
         }
-        assertThat(ratio).as("CPU time for %s, relative to a harmless request", what).isLessThan(2);
+        assertThat(ratio)
+                .as("CPU time for %s, relative to a harmless request", what)
+                .isLessThan(2);
     }
 
     private static long cpuNs(ByteBuf frame) {

@@ -2,6 +2,7 @@ package io.splashdam.broker.simulation.cluster;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Runs seeds: a cluster of three to five brokers works under faults, recovers when they end, and is checked throughout. */
 public final class ClusterSimulation {
@@ -10,9 +11,15 @@ public final class ClusterSimulation {
     private final Controllers.Factory controllers;
     private final String module;
     private final Class<?> test;
+    private final Consumer<Cluster> scenario;
 
     /** The module and the test are named in the command that repeats a failed seed. */
     public ClusterSimulation(Controllers.Factory controllers, String module, Class<?> test) {
+        this(controllers, module, test, ClusterSimulation::runFaults);
+    }
+
+    ClusterSimulation(Controllers.Factory controllers, String module, Class<?> test, Consumer<Cluster> scenario) {
+        this.scenario = scenario;
         this.controllers = controllers;
         this.module = module;
         this.test = test;
@@ -59,14 +66,7 @@ public final class ClusterSimulation {
         Timeline time = new Timeline(seed);
         LoggedErrors errors = new LoggedErrors();
         try (errors) {
-            Cluster cluster = new Cluster(time, time.between(3, 5), controllers);
-            Workload workload = new Workload(cluster);
-            Faults faults = new Faults(cluster);
-            time.runFor(FAULTS_MS);
-            workload.stop();
-            if (faults.end()) {
-                workload.finish();
-            }
+            scenario.accept(new Cluster(time, time.between(3, 5), controllers));
             return new Outcome(time.digest(), time.counts());
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError(
@@ -76,6 +76,16 @@ public final class ClusterSimulation {
                             + " -Dsimulation.seed=" + seed
                             + " -Dsimulation.seeds=1 -Dsimulation.trace",
                     e);
+        }
+    }
+
+    private static void runFaults(Cluster cluster) {
+        Workload workload = new Workload(cluster);
+        Faults faults = new Faults(cluster);
+        cluster.time.runFor(FAULTS_MS);
+        workload.stop();
+        if (faults.end()) {
+            workload.finish();
         }
     }
 }

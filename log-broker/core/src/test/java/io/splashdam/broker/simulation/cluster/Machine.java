@@ -21,6 +21,12 @@ final class Machine {
 
     final int id;
 
+    /** Limits the records that the broker fetches. */
+    final Capacity bandwidth = new Capacity();
+
+    /** Limits the records that the broker flushes. */
+    final Capacity diskRate = new Capacity();
+
     private final Cluster cluster;
     private final Timeline time;
     private SimulatedDisk disk;

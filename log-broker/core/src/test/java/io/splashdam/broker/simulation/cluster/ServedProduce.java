@@ -5,11 +5,13 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.coordinator.routing.TransactionalWriter;
 import io.splashdam.broker.coordinator.routing.Verification;
 import io.splashdam.broker.partition.AppendRule;
+import io.splashdam.broker.partition.Backpressure;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.ring.AppendCallback;
 import io.splashdam.broker.ring.Ring;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,6 +22,8 @@ final class ServedProduce implements AppendCallback {
     private final Partition partition;
     private final CommittedLog committed;
     private final BatchView batch;
+    private final Source source;
+    private final Backpressure.Reservation reservation;
     private final CompletableFuture<ErrorCode> response = new CompletableFuture<>();
     private @Nullable Verification verification;
     private AppendRule rule;
@@ -35,7 +39,19 @@ final class ServedProduce implements AppendCallback {
             AppendRule acks,
             @Nullable TransactionalWriter writer) {}
 
-    private ServedProduce(Partition partition, CommittedLog committed, Request request) {
+    /**
+     * Holds what a request has from its connection.
+     *
+     * @param onWaited is called when the connection may read the next request, or must be closed
+     */
+    record Source(Backpressure.Sender sender, int timeoutMs, Backpressure.Listener onWaited) {}
+
+    private ServedProduce(Partition partition, CommittedLog committed, Request request, Source source) {
+        this.source = source;
+        this.reservation = new Backpressure.Reservation(
+                partition.leadership(),
+                request.batch().remaining(),
+                request.acks().requiresAllReplicas());
         this.partition = partition;
         this.committed = committed;
         this.rule = request.acks();
@@ -49,24 +65,42 @@ final class ServedProduce implements AppendCallback {
     }
 
     static CompletionStage<ErrorCode> serve(SimulatedBroker broker, History history, Request request) {
+        return serve(broker, history, request, new Source(new Backpressure.Sender(), 1_500, isAdmitted -> {}));
+    }
+
+    static CompletionStage<ErrorCode> serve(SimulatedBroker broker, History history, Request request, Source source) {
         Partition partition = broker.leader(request.to());
         if (partition == null) {
+            source.onWaited().onWaited(true);
             return CompletableFuture.completedFuture(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
         ServedProduce produce =
-                new ServedProduce(partition, history.of(partition.log().id()).committed, request);
-        TransactionalWriter writer = request.writer();
-        if (writer == null || partition.writer().isInTransaction(writer.producerId(), writer.epoch())) {
-            produce.append(broker.ring);
+                new ServedProduce(partition, history.of(partition.log().id()).committed, request, source);
+        Backpressure.Listener then = isAdmitted -> produce.onWaited(isAdmitted, broker, request.writer());
+        if (source.sender()
+                .admit(
+                        List.of(produce.reservation),
+                        source.timeoutMs(),
+                        isAdmitted -> broker.process.after(0, () -> then.onWaited(isAdmitted)))) {
+            then.onWaited(true);
+        }
+        return produce.response;
+    }
+
+    private void onWaited(boolean isAdmitted, SimulatedBroker broker, @Nullable TransactionalWriter writer) {
+        if (!isAdmitted) {
+            response.complete(ErrorCode.REQUEST_TIMED_OUT);
+        } else if (writer == null || partition.writer().isInTransaction(writer.producerId(), writer.epoch())) {
+            append(broker.ring);
         } else {
             broker.coordinators
                     .verifier()
                     .verify(
                             writer,
-                            Map.of(partition, produce.batch.baseSequence()),
-                            result -> produce.onVerified(result, writer, broker.ring));
+                            Map.of(partition, batch.baseSequence()),
+                            result -> onVerified(result, writer, broker.ring));
         }
-        return produce.response;
+        source.onWaited().onWaited(isAdmitted);
     }
 
     private void onVerified(Verification result, TransactionalWriter writer, Ring ring) {
@@ -75,7 +109,7 @@ final class ServedProduce implements AppendCallback {
             rule = writer.isVersion2() ? AppendRule.VERIFIED_V2 : AppendRule.VERIFIED;
             append(ring);
         } else {
-            response.complete(result.errorOf(partition));
+            onRejected(result.errorOf(partition), "");
         }
     }
 
@@ -90,7 +124,12 @@ final class ServedProduce implements AppendCallback {
 
     @Override
     public long timeoutMs() {
-        return 1_500;
+        return source.timeoutMs();
+    }
+
+    @Override
+    public void onWaitingForFollowers() {
+        reservation.onWaitingForFollowers();
     }
 
     @Override
@@ -98,11 +137,13 @@ final class ServedProduce implements AppendCallback {
         if (rule != AppendRule.ACKS_LEADER) {
             committed.onAcknowledged(baseOffset, batch);
         }
+        reservation.onCommitted();
         response.complete(ErrorCode.NONE);
     }
 
     @Override
     public void onRejected(ErrorCode error, String message) {
+        reservation.onRejected();
         response.complete(error);
     }
 }

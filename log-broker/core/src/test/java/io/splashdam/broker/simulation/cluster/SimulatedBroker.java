@@ -31,6 +31,8 @@ final class SimulatedBroker {
     private static final BrokerConfig CONFIG = BrokerConfig.of(Map.of(
             "replica.lag.time.max.ms", String.valueOf(MAX_LAG_MS),
             "replica.fetch.wait.max.ms", "250",
+            "replica.fetch.max.bytes", "520",
+            "replica.fetch.response.max.bytes", "5200",
             "replica.high.watermark.checkpoint.interval.ms", "1000"));
 
     final SimulatedProcess process;
@@ -43,12 +45,14 @@ final class SimulatedBroker {
     final List<ServedFetch> waitingFetches = new ArrayList<>();
 
     private final Timeline time;
+    private final Capacity diskRate;
     private final InstantSource clock;
     private ClusterImage image;
     private boolean isFlushScheduled;
 
     SimulatedBroker(Cluster cluster, Machine machine, ClusterImage registered) throws IOException {
         time = cluster.time;
+        diskRate = machine.diskRate;
         process = machine.process();
         epoch = machine.session().brokerEpoch();
         clock = machine.wallClock();
@@ -102,11 +106,15 @@ final class SimulatedBroker {
         if (!isFlushScheduled && (usage.bytes() > 0 || usage.flushQueueGroups() > 0)) {
             isFlushScheduled = true;
             process.after(time.between(0, 2), process.onDisk(ring::stepAppend));
-            process.after(time.between(2, time.oneIn(30) ? 150 : 8), process.onDisk(() -> {
-                isFlushScheduled = false;
-                ring.stepFlush();
-            }));
+            process.after(
+                    time.between(2, time.oneIn(30) ? 150 : 8),
+                    process.onDisk(() -> diskRate.transfer(process, ring.usage().flushQueueBytes(), this::flush)));
         }
+    }
+
+    private void flush() {
+        isFlushScheduled = false;
+        ring.stepFlush();
     }
 
     ClusterImage image() {

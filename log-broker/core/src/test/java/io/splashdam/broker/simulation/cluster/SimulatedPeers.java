@@ -7,8 +7,10 @@ import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsResponse;
 import io.splashdam.broker.follower.LeaderConnection;
 import io.splashdam.broker.follower.LeaderConnection.Diverged;
+import io.splashdam.broker.follower.LeaderConnection.Fetched;
 import io.splashdam.broker.follower.LeaderConnection.OutOfRange;
 import io.splashdam.broker.follower.LeaderConnection.Position;
+import io.splashdam.broker.follower.LeaderConnection.Records;
 import io.splashdam.broker.local.BrokerRequests;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.partition.Partition;
@@ -80,7 +82,12 @@ final class SimulatedPeers implements Peers {
                                     .anyMatch(each -> each instanceof Diverged || each instanceof OutOfRange)) {
                                 cluster.beforeLogChange(process.host());
                             }
-                            callback.onResponse(news(response), () -> {});
+                            cluster.machine(process.host())
+                                    .bandwidth
+                                    .transfer(
+                                            process,
+                                            bytesOf(response),
+                                            () -> callback.onResponse(news(response), () -> {}));
                         },
                         () -> callback.onFailure("no response"));
             }
@@ -90,6 +97,13 @@ final class SimulatedPeers implements Peers {
                 // A response may already be on its way to the callback.
             }
         };
+    }
+
+    private static long bytesOf(Map<TopicIdPartition, Fetched> response) {
+        return response.values().stream()
+                .mapToLong(each ->
+                        each instanceof Records records ? records.batches().remaining() : 0)
+                .sum();
     }
 
     @Override
