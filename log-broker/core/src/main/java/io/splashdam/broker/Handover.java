@@ -2,9 +2,9 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
-import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.replication.AsideRules;
 import io.splashdam.broker.replication.AsideRules.Condition;
@@ -12,7 +12,9 @@ import io.splashdam.broker.replication.Reachability;
 import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.supervision.Supervisor.Findings;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +66,7 @@ final class Handover implements Supervisor.Listener {
         // A hindered broker may miss all later metadata. Once it is fenced, it gets neither clients nor new
         // leaderships.
         broker.controlPlane().setFenced(condition == Condition.HINDERED && isReplaceable());
+        broker.partitions().setHandedOver(condition == Condition.HINDERED ? replaceableLeaders() : Set.of());
         pingIfDue(intervalMs);
         logReachability();
     }
@@ -91,7 +94,18 @@ final class Handover implements Supervisor.Listener {
 
     /** Returns whether no partition would be offline if this broker were fenced. */
     private boolean isReplaceable() {
-        return replicas().allMatch(each -> each.hasOtherLeader() || (isLeader(each) && each.hasSuccessor()));
+        return replicas().allMatch(Handover::hasReplacement);
+    }
+
+    private static boolean hasReplacement(AsideRules replica) {
+        return replica.hasOtherLeader() || (isLeader(replica) && replica.hasSuccessor());
+    }
+
+    private Set<Partition> replaceableLeaders() {
+        ClusterImage image = broker.image().get();
+        return broker.partitions().all().stream()
+                .filter(replica -> replica.isLeader() && rulesOf(replica, image).anyMatch(Handover::hasReplacement))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private static boolean isLeader(AsideRules replica) {
@@ -100,12 +114,12 @@ final class Handover implements Supervisor.Listener {
 
     private Stream<AsideRules> replicas() {
         ClusterImage image = broker.image().get();
-        return broker.partitions().all().stream().<AsideRules>mapMulti((replica, rules) -> {
-            PartitionImage state = Replicas.assignmentOf(replica.log().id(), image);
-            if (state != null) {
-                rules.accept(new AsideRules(image.nodeId(), state, image::broker));
-            }
-        });
+        return broker.partitions().all().stream().flatMap(replica -> rulesOf(replica, image));
+    }
+
+    private static Stream<AsideRules> rulesOf(Partition replica, ClusterImage image) {
+        return Stream.ofNullable(Replicas.assignmentOf(replica.log().id(), image))
+                .map(state -> new AsideRules(image.nodeId(), state, image::broker));
     }
 
     private void pingIfDue(long intervalMs) {

@@ -8,7 +8,9 @@ import io.splashdam.broker.Problem.Kind;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,6 +20,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
+import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,14 +82,33 @@ class HandoverIT {
                 && state(id, topic).asideReplicas().isEmpty());
     }
 
+    private static ApiMessage deleteRecords(Socket socket, String topic) {
+        var records = new DeleteRecordsTopic().setName(topic).setPartitions(List.of(new DeleteRecordsPartition()));
+        try {
+            return Requests.exchange(socket, new DeleteRecordsRequestData().setTopics(List.of(records)), 2);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     @Test
     void aNodeWithAStuckThreadHandsOverPartitionsAndControllerAndReturns() throws Exception {
         int stuck = admin.describeMetadataQuorum().quorumInfo().get().leaderId();
         int other = stuck % 3 + 1;
         create("stuck", stuck, other);
+        SOON.until(() -> cluster.broker(stuck)
+                        .partitions()
+                        .leader(cluster.broker(stuck).image().topic("stuck").id(), 0)
+                != null);
         var released = new CompletableFuture<Void>();
         cluster.broker(stuck).ring().run(nowMs -> released.join());
-        try {
+        try (var producer = Requests.connect(cluster.address(stuck));
+                var deleter = Requests.connect(cluster.address(stuck));
+                var late = Requests.connect(cluster.address(stuck))) {
+            var deletion = CompletableFuture.supplyAsync(() -> deleteRecords(deleter, "stuck"));
+            assertThat(Requests.produce(producer, "stuck", 1)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+            assertThat(Requests.produce(late, "stuck", 1)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+            SOON.until(deletion::isDone);
             SOON.until(() -> state(other, "stuck").leader() == other);
             SOON.until(() -> !cluster.broker(stuck).controlPlane().isActiveController());
             SOON.until(() -> cluster.broker(other).image().broker(stuck).isFenced());

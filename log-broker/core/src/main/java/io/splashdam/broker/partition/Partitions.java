@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class Partitions {
     private final Map<UUID, Map<Integer, Partition>> byTopic = new ConcurrentHashMap<>();
     private final NewProducers newProducers;
+    private volatile Set<Partition> handedOver = Set.of();
 
     /** Creates an empty set whose partitions accept any number of producers. */
     public Partitions() {
@@ -27,7 +29,25 @@ public final class Partitions {
     /** Returns a partition, or null if this node is not its leader. */
     public @Nullable Partition leader(UUID topicId, int partition) {
         Partition replica = of(topicId, partition);
-        return replica != null && replica.isLeader() ? replica : null;
+        return replica != null && replica.isLeader() && !isHandedOver(replica) ? replica : null;
+    }
+
+    /**
+     * Sets the leaders that other brokers replace because a disk or thread of this one hangs. The metadata that would
+     * end their roles may not be applied for as long. May be called by any thread.
+     */
+    public void setHandedOver(Set<Partition> leaders) {
+        handedOver = leaders;
+    }
+
+    /** Returns whether a replica must no longer serve as the leader, although it still has that role. */
+    public boolean isHandedOver(Partition replica) {
+        return handedOver.contains(replica);
+    }
+
+    /** Returns whether any leader is handed over. The metadata of this broker is probably outdated then. */
+    public boolean hasHandedOver() {
+        return !handedOver.isEmpty();
     }
 
     /** Returns a replica in any role, or null if this node does not host it. */

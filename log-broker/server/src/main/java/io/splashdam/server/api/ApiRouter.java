@@ -335,7 +335,7 @@ public final class ApiRouter implements FrameHandler {
 
     private RequestThrottle dispatch(Connection connection, Frame frame) {
         int bytes = frame.sizeBytes();
-        ClientSession session = ClientSession.of(connection, listener, authorizer, quotas);
+        ClientSession session = ClientSession.of(connection, listener, authorizer, quotas, lookup);
         DecodedRequest decodedRequest = decoder.decode(frame);
         if (decodedRequest instanceof DecodedRequest.Produce toProduce) {
             PendingResponse pending = connection.expectResponseOrPostpone(frame, toProduce.heapBytes());
@@ -361,7 +361,7 @@ public final class ApiRouter implements FrameHandler {
             return requestContext.throttle();
         } else if (decodedRequest instanceof DecodedRequest.Request request) {
             RequestContext requestContext = session.begin(request.header(), isBetweenBrokers(request.body()), watch);
-            respond(connection, request, requestContext);
+            respond(connection, session, request, requestContext);
             return requestContext.throttle();
         } else if (decodedRequest instanceof DecodedRequest.UnsupportedApiVersions versions) {
             connection.expectResponse().send(ApiVersionsResponse.createForUnsupportedVersion(apis, versions.header()));
@@ -379,7 +379,11 @@ public final class ApiRouter implements FrameHandler {
                 || (request instanceof OffsetForLeaderEpochRequestData epochs && epochs.replicaId() >= 0);
     }
 
-    private void respond(Connection connection, DecodedRequest.Request request, RequestContext requestContext) {
+    private void respond(
+            Connection connection,
+            ClientSession session,
+            DecodedRequest.Request request,
+            RequestContext requestContext) {
         Route<?> route = routes.get(request.header().apiKey());
         if (route == null) {
             throw new IllegalStateException("Expected a route for every supported API, but there is none for key "
@@ -393,6 +397,13 @@ public final class ApiRouter implements FrameHandler {
                     connection,
                     request,
                     () -> route.respond(connection, pending, header, request.body(), requestContext, timedRequest));
+        }
+        if (!pending.isComplete()) {
+            session.unanswered().add(pending, () -> connection.close("this broker has handed over its partitions"));
+        }
+        if (request.body() instanceof MetadataRequestData && lookup.partitions().hasHandedOver()) {
+            // The response may name this broker as a leader. The client would keep asking on this connection.
+            connection.drain();
         }
     }
 
@@ -433,7 +444,7 @@ public final class ApiRouter implements FrameHandler {
         fetch.onClose(connection);
         sharedThreads.onClose(connection);
         reports.onClose(connection);
-        ClientSession.of(connection, listener, authorizer, quotas).onClose();
+        ClientSession.of(connection, listener, authorizer, quotas, lookup).onClose();
     }
 
     /** Returns the number of Fetch requests that wait for records. */

@@ -20,26 +20,36 @@ final class ClientSession {
     private final Authorizer authorizer;
     private final ClientQuotas quotas;
     private final String host;
+    private final UnansweredRequests unanswered;
     private final Backpressure.Sender sender = new Backpressure.Sender();
     private @Nullable Permissions permissions;
     private @Nullable Future<?> unmuting;
     private long mutedUntilNs;
 
     private ClientSession(
-            Connection connection, AdvertisedListener listener, Authorizer authorizer, ClientQuotas quotas) {
+            Connection connection,
+            AdvertisedListener listener,
+            Authorizer authorizer,
+            ClientQuotas quotas,
+            PartitionLookup lookup) {
         this.connection = connection;
         this.listener = listener;
         this.authorizer = authorizer;
         this.quotas = quotas;
+        unanswered = new UnansweredRequests(connection, lookup);
         host = "/" + connection.address().getHostAddress();
     }
 
     static ClientSession of(
-            Connection connection, AdvertisedListener listener, Authorizer authorizer, ClientQuotas quotas) {
+            Connection connection,
+            AdvertisedListener listener,
+            Authorizer authorizer,
+            ClientQuotas quotas,
+            PartitionLookup lookup) {
         if (connection.attachment() instanceof ClientSession session) {
             return session;
         }
-        ClientSession session = new ClientSession(connection, listener, authorizer, quotas);
+        ClientSession session = new ClientSession(connection, listener, authorizer, quotas, lookup);
         connection.attach(session);
         return session;
     }
@@ -64,6 +74,10 @@ final class ClientSession {
                         type -> quotas.find(type, user, clientId), delayMs -> mute(delayMs, timer.nowNs()));
         return new RequestContext(
                 header.version(), clientId, host, permissions, throttle, connection.turns(), connection);
+    }
+
+    UnansweredRequests unanswered() {
+        return unanswered;
     }
 
     Backpressure.Sender sender() {

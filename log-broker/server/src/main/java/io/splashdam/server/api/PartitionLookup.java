@@ -54,11 +54,12 @@ record PartitionLookup(
         return topic == null ? null : partitions.leader(topic.id(), partition);
     }
 
-    /** Returns the partition in any role, or null if this broker does not host it. */
+    /** Returns the partition in any role, or null if this broker does not host it or has handed it over. */
     @Nullable
     Partition replica(RequestedTopic wanted, int partition) {
         TopicImage found = topic(wanted);
-        return found == null ? null : partitions.of(found.id(), partition);
+        Partition replica = found == null ? null : partitions.of(found.id(), partition);
+        return replica == null || partitions.isHandedOver(replica) ? null : replica;
     }
 
     /** Returns the error for a partition that this broker does not lead. */

@@ -102,17 +102,18 @@ final class Produce {
                 return;
             }
             count(requestContext.clientId(), validation.rows);
-            new ProduceInFlight(
-                            connection,
-                            pendingResponse,
-                            frame,
-                            decoded,
-                            response,
-                            validation.rows,
-                            validation.transaction,
-                            ring,
-                            timedRequest)
-                    .start(throttleMs, requestContext.permissions().owner(), session.sender());
+            var inFlight = new ProduceInFlight(
+                    connection,
+                    pendingResponse,
+                    frame,
+                    decoded,
+                    response,
+                    validation.rows,
+                    validation.transaction,
+                    ring,
+                    timedRequest);
+            session.unanswered().add(pendingResponse, () -> inFlight.abandonIfHandedOver(lookup.partitions()));
+            inFlight.start(throttleMs, requestContext.permissions().owner(), session.sender());
         });
     }
 
@@ -244,7 +245,10 @@ final class Produce {
         ErrorCode error = lookup.errorOfMissing(wanted.topic(), wanted.partition());
         PartitionImage state = lookup.stateOf(wanted.topic(), wanted.partition());
         NodeEndpoint leader = state == null ? null : listener.endpointOf(state.leader());
-        if (error == ErrorCode.NOT_LEADER_OR_FOLLOWER && state != null && leader != null) {
+        if (error == ErrorCode.NOT_LEADER_OR_FOLLOWER
+                && state != null
+                && leader != null
+                && !lookup.partitions().hasHandedOver()) {
             response.failWithLeader(row, error, state.leader(), state.leaderEpoch());
             response.endpoints(List.of(leader));
         } else {

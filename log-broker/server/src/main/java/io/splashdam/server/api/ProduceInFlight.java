@@ -1,5 +1,7 @@
 package io.splashdam.server.api;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.routing.Verification;
 import io.splashdam.broker.limit.Owner;
@@ -67,6 +69,7 @@ final class ProduceInFlight {
      */
     private final AtomicInteger unwritten;
 
+    private final AtomicBoolean isAnswered = new AtomicBoolean();
     private final @Nullable ProducedTransaction transaction;
     private @Nullable Verification verification;
     private Owner owner = Owner.NONE;
@@ -253,32 +256,55 @@ final class ProduceInFlight {
 
     /** Sends the response. Runs on a thread of the ring, which must not be stopped by an exception. */
     private void finish() {
+        if (!isAnswered.getAndSet(true)) {
+            answer(response);
+        }
+    }
+
+    /** Responds without waiting for the ring, which may hang, if another broker leads one of the partitions now. */
+    void abandonIfHandedOver(Partitions partitions) {
+        // The threads of the ring may still write to the other response.
+        var refusal = new ProduceResponse(decoded.request());
+        boolean isAffected = false;
+        for (int row = 0; row < rows.length; row++) {
+            PartitionBatches append = rows[row];
+            boolean isHandedOver = append != null && partitions.isHandedOver(append.partition());
+            refusal.fail(row, isHandedOver ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.REQUEST_TIMED_OUT, null);
+            isAffected |= isHandedOver;
+        }
+        if (isAffected && !isAnswered.getAndSet(true)) {
+            answer(refusal);
+            connection.drain();
+        }
+    }
+
+    private void answer(ProduceResponse result) {
         try {
             if (decoded.request().acks() != ACKS_NONE) {
-                pendingResponse.send(response.encode(decoded.header(), throttleMs));
+                pendingResponse.send(result.encode(decoded.header(), throttleMs));
             } else {
-                completeWithoutResponse();
+                completeWithoutResponse(result);
             }
         } catch (RuntimeException | Error unexpected) {
             log.error("Cannot send the response to a Produce request of {}", connection, unexpected);
             connection.close("the response to a Produce request failed: " + unexpected);
         } finally {
-            reportErrors();
+            reportErrors(result);
         }
     }
 
-    private void reportErrors() {
+    private void reportErrors(ProduceResponse result) {
         for (int row = 0; row < rows.length; row++) {
-            timedRequest.error(response.error(row));
+            timedRequest.error(result.error(row));
         }
         timedRequest.ended();
     }
 
     /** Completes a request with acks=0. The client expects no response, so an error closes the connection. */
-    private void completeWithoutResponse() {
+    private void completeWithoutResponse(ProduceResponse result) {
         for (int row = 0; row < rows.length; row++) {
-            if (!response.error(row).isNone()) {
-                connection.close("a Produce request with acks=0 failed: " + response.error(row));
+            if (!result.error(row).isNone()) {
+                connection.close("a Produce request with acks=0 failed: " + result.error(row));
                 return;
             }
         }

@@ -144,7 +144,15 @@ final class Admission {
 
     /** Returns whether {@link #reasonToEvict} has to be checked. Thread-safe. */
     boolean isContested() {
-        return !share.responses().hasRoom() || share.requests().blocksSmallerClient();
+        return !share.responses().hasRoom()
+                || share.requests().blocksSmallerClient()
+                || share.requests().isDeadlocked();
+    }
+
+    /** Lets a frame ask for memory again, although none has been released for it. */
+    void retryFrameMemory() {
+        share.requests().stopWaiting(onMemory);
+        retry.run();
     }
 
     /** Returns why the connection must be closed to release memory, or null. */

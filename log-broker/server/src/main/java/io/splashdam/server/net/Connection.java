@@ -342,6 +342,8 @@ public final class Connection {
         String reason = admission.reasonToEvict(assembler, memoryBytes, writtenCount);
         if (reason != null) {
             close(reason);
+        } else if (assembler.isStalled()) {
+            admission.retryFrameMemory();
         }
         long silentMs = (tick - activeTick) * tickMs;
         if (isClosed || !pendingResponses.isEmpty() || pauses.get() > 0) {

@@ -52,6 +52,9 @@ final class FrameAssembler {
     /** Number of bytes that the budget has refused, or 0. */
     private int missingBudgetBytes;
 
+    /** Whether the current frame holds memory and waits for more. */
+    private boolean isStalled;
+
     private @Nullable String violation;
 
     private @Nullable LengthCheck lengthCheck;
@@ -173,6 +176,7 @@ final class FrameAssembler {
 
     void close() {
         violation = "closed";
+        setStalled(false);
         dropChunk();
         ByteBuf partial = frame;
         frame = null;
@@ -230,7 +234,7 @@ final class FrameAssembler {
             }
             // The last step is large, because the old buffer is needed for a moment too and is not reserved.
             int more = target.capacity() >= length / 8 ? length - target.capacity() : target.capacity();
-            if (!reserve(more)) {
+            if (!reserveMore(more)) {
                 return null;
             }
             target.capacity(target.capacity() + more);
@@ -256,6 +260,40 @@ final class FrameAssembler {
         }
         reservedBytes += bytes;
         return true;
+    }
+
+    /** Waits for memory only while others may release it. */
+    private boolean reserveMore(int bytes) {
+        setStalled(false);
+        if (reserve(bytes)) {
+            return true;
+        }
+        setStalled(true);
+        MemoryBudget.Account budget = share.get().requests();
+        if (!budget.isDeadlocked()) {
+            return false;
+        }
+        boolean isReserved = budget.tryOverdraw(bytes);
+        setStalled(false);
+        missingBudgetBytes = 0;
+        if (isReserved) {
+            reservedBytes += bytes;
+        } else {
+            violation = "its request of " + length + " bytes and other large ones wait for each other's memory;"
+                    + " raise queued.max.request.bytes";
+        }
+        return isReserved;
+    }
+
+    private void setStalled(boolean isNowStalled) {
+        if (isStalled != isNowStalled) {
+            isStalled = isNowStalled;
+            share.get().requests().addStalled(isStalled ? reservedBytes : -reservedBytes);
+        }
+    }
+
+    boolean isStalled() {
+        return isStalled;
     }
 
     private void dropChunk() {

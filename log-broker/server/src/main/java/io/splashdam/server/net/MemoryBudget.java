@@ -20,6 +20,10 @@ final class MemoryBudget {
 
     private final long limitBytes;
     private final AtomicLong totalBytes = new AtomicLong();
+
+    /** The part of {@link #totalBytes} that belongs to incomplete frames which wait for more. */
+    private final AtomicLong stalledBytes = new AtomicLong();
+
     private final Set<Account> blocked = ConcurrentHashMap.newKeySet();
 
     MemoryBudget(long limitBytes) {
@@ -62,6 +66,26 @@ final class MemoryBudget {
                     heldBytes.addAndGet(bytes);
                     return true;
                 }
+            }
+        }
+
+        /** Counts reserved bytes whose frame begins to wait for more, or stops to if they are negative. */
+        void addStalled(int bytes) {
+            stalledBytes.addAndGet(bytes);
+        }
+
+        /** Returns whether frames wait for memory that only they could release. A sixteenth is ignored, because fetches always hold some. */
+        boolean isDeadlocked() {
+            long stalled = stalledBytes.get();
+            return stalled > 0 && totalBytes.get() - stalled <= limitBytes / 16;
+        }
+
+        /** Ends a deadlock by reserving beyond the share. Returns false if the stalled frames would exceed the whole limit. */
+        boolean tryOverdraw(int bytes) {
+            synchronized (MemoryBudget.this) {
+                boolean fits = isDeadlocked() && stalledBytes.get() + bytes <= limitBytes;
+                add(fits ? bytes : 0);
+                return fits;
             }
         }
 

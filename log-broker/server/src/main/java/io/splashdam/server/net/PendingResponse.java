@@ -80,9 +80,11 @@ public final class PendingResponse {
         return isHeld;
     }
 
-    /** Returns whether the frame is in the part of {@code queued.max.request.bytes} that is kept for small requests. */
+    /** Returns whether the frame takes the part of {@code queued.max.request.bytes} that is kept for small requests. */
     public boolean usesLastMemory() {
-        return frameBytes <= MemoryBudget.SMALL_BYTES && !share.requests().hasSpareRoom(0);
+        return frameBytes <= MemoryBudget.SMALL_BYTES
+                ? !share.requests().hasSpareRoom(0)
+                : !share.requests().hasRoom();
     }
 
     /** Returns whether the response may contain copies of what could also be sent from a file. Thread-safe. */
@@ -120,6 +122,11 @@ public final class PendingResponse {
         if (PAYLOAD.compareAndSet(this, null, Payload.NONE)) {
             connection.onResponseCompleted();
         }
+    }
+
+    /** Returns whether the response has been completed, or the connection has closed. */
+    public boolean isComplete() {
+        return payload != null;
     }
 
     /** Returns the connection that the frame came from. */
