@@ -106,8 +106,6 @@ class CoordinatorElectionTest {
         node.isFollowerFetching = false;
         CompletableFuture<ErrorCode> unknown = commit(7);
         node.setIsr(OFFSETS, 1);
-        node.advance(30_000);
-        node.partition(OFFSETS).leadership().tick(false);
         assertThat(node.answer(unknown)).isEqualTo(COORDINATOR_NOT_AVAILABLE);
         node.advance(5_000);
         assertThat(node.fetchOffsets().error()).isEqualTo(COORDINATOR_LOAD_IN_PROGRESS);

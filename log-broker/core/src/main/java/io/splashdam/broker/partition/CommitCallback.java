@@ -9,4 +9,9 @@ public interface CommitCallback {
 
     /** Called when the wait has ended without success. The records may still be committed later. */
     void onNotCommitted(ErrorCode error, String message);
+
+    /** Returns whether the wait continues while fewer replicas are in sync than required. See {@code AppendCallback}. */
+    default boolean waitsBelowMinIsr() {
+        return false;
+    }
 }

@@ -171,6 +171,8 @@ public final class Leadership {
         if (partition.isClosed()) {
             appends.failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER, NOT_LEADER);
             deletions.failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER, NOT_LEADER);
+        } else if (isUnderMinIsr) {
+            appends.onBelowMinIsr(this::describeUnderMinIsr);
         }
     }
 

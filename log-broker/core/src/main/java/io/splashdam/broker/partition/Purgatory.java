@@ -28,13 +28,21 @@ final class Purgatory {
 
     /** Fails the requests whose timeout has passed both since their arrival and since {@code progressMs}. */
     void expire(long progressMs, long nowMs, ErrorCode error, Supplier<String> message) {
+        failIf(each -> nowMs - Math.max(each.sinceMs(), progressMs) >= each.timeoutMs(), error, message);
+    }
+
+    /** Fails the requests that do not wait for enough in-sync replicas. */
+    void onBelowMinIsr(Supplier<String> message) {
+        failIf(each -> !each.callback().waitsBelowMinIsr(), ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, message);
+    }
+
+    private void failIf(Predicate<Delayed> condition, ErrorCode error, Supplier<String> message) {
         if (waiting.isEmpty()) {
             return;
         }
-        Predicate<Delayed> isExpired = each -> nowMs - Math.max(each.sinceMs(), progressMs) >= each.timeoutMs();
-        List<Delayed> expired = waiting.stream().filter(isExpired).toList();
-        waiting.removeIf(isExpired);
-        expired.forEach(each -> each.callback().onNotCommitted(error, message.get()));
+        List<Delayed> failed = waiting.stream().filter(condition).toList();
+        waiting.removeIf(condition);
+        failed.forEach(each -> each.callback().onNotCommitted(error, message.get()));
     }
 
     void failAll(ErrorCode error, String message) {

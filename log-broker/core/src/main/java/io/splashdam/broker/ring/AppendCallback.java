@@ -33,6 +33,14 @@ public interface AppendCallback {
     /** Called on the flush thread if the append starts to wait for followers. The buffer may already be reused then. */
     default void onWaitingForFollowers() {}
 
+    /**
+     * Returns whether the append keeps waiting if the ISR shrinks below {@code min.insync.replicas}. A producer would
+     * send its records again after an error. Coordinators must not wait, because other work queues behind them.
+     */
+    default boolean waitsBelowMinIsr() {
+        return false;
+    }
+
     /** Returns how long the append may wait for followers while the high watermark stands still. */
     default long timeoutMs() {
         return 30_000;

@@ -115,6 +115,11 @@ abstract class RingRequest {
         }
 
         @Override
+        public boolean waitsBelowMinIsr() {
+            return reply.waitsBelowMinIsr();
+        }
+
+        @Override
         public void onNotCommitted(ErrorCode error, String message) {
             reportFailure(error, message);
         }

@@ -355,6 +355,11 @@ final class ProduceInFlight {
         }
 
         @Override
+        public boolean waitsBelowMinIsr() {
+            return true;
+        }
+
+        @Override
         public long timeoutMs() {
             return decoded.request().timeoutMs();
         }

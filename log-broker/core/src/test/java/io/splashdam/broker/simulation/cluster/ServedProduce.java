@@ -123,6 +123,11 @@ final class ServedProduce implements AppendCallback {
     }
 
     @Override
+    public boolean waitsBelowMinIsr() {
+        return true;
+    }
+
+    @Override
     public long timeoutMs() {
         return source.timeoutMs();
     }

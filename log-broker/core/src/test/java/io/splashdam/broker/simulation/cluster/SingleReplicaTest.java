@@ -52,6 +52,19 @@ class SingleReplicaTest {
     }
 
     @Test
+    void aWaitingAppendOutlastsAnIsrThatIsTooSmall() throws IOException {
+        Script script = new Script(List.of(1, 2), 2, Map.of());
+        script.isolate(2);
+        script.cluster.time.after(20, () -> script.controller.fence(2));
+        script.cluster.time.after(400, script::reconnect);
+
+        script.commit("m1");
+
+        assertThat(script.partition.state().partitionEpoch()).isEqualTo(2);
+        assertThat(script.keysOn(2)).containsExactly("m1");
+    }
+
+    @Test
     void theFormerReplicaOfAMovedPartitionIsDeleted() {
         Script script = new Script(List.of(1), 2, Map.of());
         script.commit("m1");
