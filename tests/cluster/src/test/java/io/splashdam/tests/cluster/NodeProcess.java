@@ -82,6 +82,10 @@ final class NodeProcess {
         port = fixedPort;
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     boolean isAlive() {
         return process.isAlive();
     }
