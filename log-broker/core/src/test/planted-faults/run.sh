@@ -11,7 +11,11 @@ cd "$copy"
 status=0
 for fault in "$faults/${1:-}"*.patch; do
   git apply "$fault"
-  mvn -B -pl log-broker/core -am test -Dfast -Psoak -Dtest=ClusterSimulationTest \
+  case $(basename "$fault") in
+    *overload*) test=OverloadSimulationTest ;;
+    *) test=ClusterSimulationTest ;;
+  esac
+  mvn -B -pl log-broker/core -am test -Dfast -Psoak -Dtest=$test \
     -Dsimulation.seed=1 -Dsimulation.seeds=2000 > build.log 2>&1 || true
   printf '%s: ' "$(basename "$fault" .patch)"
   if ! grep -m 1 -o 'Seed [0-9]* failed.*' build.log; then

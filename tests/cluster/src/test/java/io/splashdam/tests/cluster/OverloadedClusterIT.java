@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Lets kcat write more than three nodes with default settings can take. See "Overload" in docs/testing.md. */
+/** Lets kcat write more than three nodes with default settings can take. See docs/overload.md. */
 class OverloadedClusterIT extends ClusterFixture {
     private static final TopicPartition LOAD = new TopicPartition("load", 0);
     private static final int SECONDS = Integer.getInteger("overload.seconds", 60);
@@ -43,12 +43,14 @@ class OverloadedClusterIT extends ClusterFixture {
     private record Phase(int factor, long start, long end, long recovered, long isrChanges, long recoverySeconds) {}
 
     static Stream<Product> products() {
-        return Stream.of(System.getProperty("overload.products", "SPLASHDAM,KAFKA").split(","))
+        return Stream.of(System.getProperty("overload.products", "SPLASHDAM,KAFKA")
+                        .split(","))
                 .map(Product::valueOf);
     }
 
     static Stream<Arguments> productsAndLimits() {
-        return Stream.of(System.getProperty("overload.limits", "NETWORK,DISK,CPU").split(","))
+        return Stream.of(System.getProperty("overload.limits", "NETWORK,DISK,CPU")
+                        .split(","))
                 .flatMap(limit -> products().map(product -> Arguments.of(product, Kind.valueOf(limit))));
     }
 
@@ -205,10 +207,13 @@ class OverloadedClusterIT extends ClusterFixture {
         BitSet duplicates = new BitSet();
         BitSet seen = new BitSet();
         try (Stream<Path> files = Files.list(cluster.node(1).directoryOf(LOAD))) {
-            for (Path segment : files.filter(file -> file.toString().endsWith(".log")).sorted().toList()) {
+            for (Path segment : files.filter(file -> file.toString().endsWith(".log"))
+                    .sorted()
+                    .toList()) {
                 try (FileRecords records = FileRecords.open(segment.toFile(), false)) {
                     records.records().forEach(record -> {
-                        int id = Integer.parseInt(US_ASCII.decode(record.value().limit(ID_BYTES)).toString());
+                        int id = Integer.parseInt(
+                                US_ASCII.decode(record.value().limit(ID_BYTES)).toString());
                         duplicates.set((int) record.offset(), seen.get(id));
                         seen.set(id);
                     });
