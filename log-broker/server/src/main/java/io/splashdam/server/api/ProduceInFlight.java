@@ -1,7 +1,5 @@
 package io.splashdam.server.api;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.routing.Verification;
 import io.splashdam.broker.limit.Owner;
@@ -9,6 +7,7 @@ import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Backpressure;
 import io.splashdam.broker.partition.Leadership;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.AppendCallback;
 import io.splashdam.broker.ring.PartitionBatches;
 import io.splashdam.broker.ring.Ring;
@@ -21,6 +20,7 @@ import io.splashdam.server.wire.ProduceResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -146,7 +146,7 @@ final class ProduceInFlight {
             return;
         }
         // The later requests must not overtake this one. The client sends them again on a new connection.
-        connection.drain();
+        connection.drainAndLinger();
         for (int row = 0; row < rows.length; row++) {
             if (rows[row] != null) {
                 response.fail(row, ErrorCode.REQUEST_TIMED_OUT, Backpressure.REFUSAL);

@@ -25,6 +25,8 @@ public final class Connection {
     /** The principal of a client that has not authenticated. */
     public static final String ANONYMOUS = "User:ANONYMOUS";
 
+    private static final long LINGER_MS = 1_000;
+
     private final Channel channel;
     private final SocketListener socketListener;
     private final ListenerSettings settings;
@@ -72,6 +74,7 @@ public final class Connection {
     private boolean isAdvancing;
     private boolean hasTls;
     private boolean isDraining;
+    private boolean isLingering;
     private boolean isClosed;
 
     /** The listener's tick at the last traffic. See {@link #sweep}. */
@@ -324,6 +327,15 @@ public final class Connection {
         advance();
     }
 
+    /**
+     * Works like {@link #drain}, but closes a second later. Unread requests turn the close into a reset, and a client that
+     * is still writing would then miss the last acknowledgements.
+     */
+    public void drainAndLinger() {
+        isLingering = true;
+        drain();
+    }
+
     /** Returns whether {@link #sweep} may find a reason to close the connection. Thread-safe. */
     boolean needsSweep(long tick, long tickMs) {
         return (tick - activeTick) * tickMs >= Math.min(settings.receiveTimeoutMs(), settings.idleMs())
@@ -423,7 +435,12 @@ public final class Connection {
     private void updateReading() {
         String violation = assembler.violation();
         if (isDraining && pendingResponses.isEmpty() && unsentResponses == 0) {
-            channel.close();
+            if (isLingering) {
+                channel.config().setAutoRead(false);
+                schedule(channel::close, LINGER_MS);
+            } else {
+                channel.close();
+            }
         } else if (violation != null) {
             close(violation);
         } else {
