@@ -29,12 +29,10 @@ public final class LogDamage {
     public static final long NONE = Long.MAX_VALUE;
 
     private static final Logger log = LoggerFactory.getLogger(LogDamage.class);
-    private static final Pattern FORMAT = Pattern.compile(
-            "incomplete=(true|false)\ndamaged=(\\d{1,18}|none)\ncutting=(\\d{1,18}|none)\nreason=(.*)\n");
-    // These two reasons are part of the format.
-    private static final String OUTDATED = "the leader has compacted records that this replica has not fetched";
-    private static final String BEHIND = "the replica was elected, but another one has later records";
-    private static final State SOUND = new State(false, NONE, NONE, "");
+    private static final Pattern FORMAT =
+            Pattern.compile("incomplete=(true|false)\ndamaged=(\\d{1,18}|none)\ncutting=(\\d{1,18}|none)\n"
+                    + "(?:cause=(FAULT|OUTDATED|BEHIND)\n)?reason=(.*)\n");
+    private static final State SOUND = new State(false, NONE, NONE, Cause.FAULT, "");
 
     private final Disk disk;
     private final String directory;
@@ -46,8 +44,15 @@ public final class LogDamage {
     private volatile State stored;
     private volatile boolean hasBeenInSync;
 
+    /** Specifies what the last report was about. The names are part of the file's format. */
+    private enum Cause {
+        FAULT,
+        OUTDATED,
+        BEHIND
+    }
+
     /** @param cutOffset the new end of the log while its segments are being set aside */
-    private record State(boolean isIncomplete, long offset, long cutOffset, String reason) {}
+    private record State(boolean isIncomplete, long offset, long cutOffset, Cause cause, String reason) {}
 
     /** Reads the file. Recovery does so before it opens the log. */
     public LogDamage(Disk disk, String directory) throws IOException {
@@ -59,9 +64,12 @@ public final class LogDamage {
 
     private State read() throws IOException {
         Matcher file = FORMAT.matcher(String.valueOf(CheckedText.decode(LogFiles.read(disk, path()))));
-        return file.matches()
-                ? new State(file.group(1).equals("true"), parse(file.group(2)), parse(file.group(3)), file.group(4))
-                : new State(true, 0, NONE, path() + " is damaged");
+        if (!file.matches()) {
+            return new State(true, 0, NONE, Cause.FAULT, path() + " is damaged");
+        }
+        Cause cause = file.group(4) == null ? Cause.FAULT : Cause.valueOf(file.group(4));
+        return new State(
+                file.group(1).equals("true"), parse(file.group(2)), parse(file.group(3)), cause, file.group(5));
     }
 
     private static long parse(String offset) {
@@ -82,7 +90,7 @@ public final class LogDamage {
      */
     public synchronized void report(long offset, String reason) {
         if (offset < state.offset) {
-            state = new State(state.isIncomplete, Math.max(0, offset), state.cutOffset, oneLine(reason));
+            state = new State(state.isIncomplete, Math.max(0, offset), state.cutOffset, Cause.FAULT, oneLine(reason));
             announce(offset, reason);
         }
     }
@@ -92,7 +100,12 @@ public final class LogDamage {
      * like one that is damaged from its start. No disk has failed, so there is no warning.
      */
     public synchronized void reportOutdated(long startOffset) {
-        state = new State(state.isIncomplete, Math.min(startOffset, state.offset), state.cutOffset, OUTDATED);
+        state = new State(
+                state.isIncomplete,
+                Math.min(startOffset, state.offset),
+                state.cutOffset,
+                Cause.OUTDATED,
+                "the leader has removed tombstones or markers that this replica has not fetched");
     }
 
     /**
@@ -101,7 +114,7 @@ public final class LogDamage {
      */
     public void reportMissing(long offset, String reason) throws IOException {
         synchronized (this) {
-            state = new State(true, state.offset, state.cutOffset, oneLine(reason));
+            state = new State(true, state.offset, state.cutOffset, Cause.FAULT, oneLine(reason));
         }
         announce(offset, reason);
         store();
@@ -113,7 +126,14 @@ public final class LogDamage {
      */
     public void reportBehind() throws IOException {
         synchronized (this) {
-            state = new State(true, state.offset, state.cutOffset, isDamaged() ? state.reason : BEHIND);
+            state = isDamaged()
+                    ? new State(true, state.offset, state.cutOffset, state.cause, state.reason)
+                    : new State(
+                            true,
+                            NONE,
+                            state.cutOffset,
+                            Cause.BEHIND,
+                            "the replica was elected, but another one has later records");
         }
         store();
     }
@@ -130,7 +150,7 @@ public final class LogDamage {
     public void reportFatal(CorruptLogException found) throws IOException {
         synchronized (this) {
             report(found);
-            state = new State(true, state.offset, state.cutOffset, state.reason);
+            state = new State(true, state.offset, state.cutOffset, state.cause, state.reason);
         }
         store();
     }
@@ -165,12 +185,12 @@ public final class LogDamage {
 
     /** Returns whether the last report was {@link #reportOutdated}. */
     public boolean isOutdated() {
-        return state.reason.equals(OUTDATED);
+        return state.cause == Cause.OUTDATED;
     }
 
     /** Returns whether the log is only incomplete because of {@link #reportBehind}. */
     public boolean isBehind() {
-        return state.reason.equals(BEHIND);
+        return state.cause == Cause.BEHIND;
     }
 
     /** Returns the first offset that cannot be trusted, or {@link #NONE}. */
@@ -191,7 +211,7 @@ public final class LogDamage {
     /** Records that the segments from an offset on are about to be set aside. */
     void beginCut(long offset) throws IOException {
         synchronized (this) {
-            state = new State(true, state.offset, offset, state.reason);
+            state = new State(true, state.offset, offset, state.cause, state.reason);
         }
         store();
     }
@@ -200,7 +220,7 @@ public final class LogDamage {
     public void finishCut(boolean isEmpty) throws IOException {
         synchronized (this) {
             long remaining = isEmpty || state.offset >= state.cutOffset ? NONE : state.offset;
-            state = new State(true, remaining, NONE, state.reason);
+            state = new State(true, remaining, NONE, state.cause, state.reason);
         }
         store();
     }
@@ -208,7 +228,7 @@ public final class LogDamage {
     /** Records that the log has all committed records again. */
     public void markComplete() throws IOException {
         synchronized (this) {
-            state = isDamaged() ? new State(false, state.offset, NONE, state.reason) : SOUND;
+            state = isDamaged() ? new State(false, state.offset, NONE, state.cause, state.reason) : SOUND;
         }
         store();
     }
@@ -246,7 +266,7 @@ public final class LogDamage {
                 disk.delete(path());
             } else {
                 String text = "incomplete=" + next.isIncomplete + "\ndamaged=" + format(next.offset) + "\ncutting="
-                        + format(next.cutOffset) + "\nreason=" + next.reason + '\n';
+                        + format(next.cutOffset) + "\ncause=" + next.cause + "\nreason=" + next.reason + '\n';
                 LogFiles.replace(disk, path(), CheckedText.encode(text));
             }
             disk.forceDirectory(directory);
