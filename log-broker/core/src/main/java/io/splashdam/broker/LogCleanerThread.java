@@ -23,9 +23,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -51,9 +49,6 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
     /** A follower learns the high watermark only with its next fetch. */
     private static final long COMMIT_TIMEOUT_NS = 2_000_000_000L;
 
-    /** Outlasts the restart of a broker. */
-    private static final long MAX_REPLICA_WAIT_MS = 600_000;
-
     private final LogDirectory directory;
     private final Partitions partitions;
     private final Ring ring;
@@ -65,9 +60,6 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
 
     /** Logs with an error that was already reported. They are not compacted until the next start. */
     private final Set<PartitionLog> damaged = ConcurrentHashMap.newKeySet();
-
-    /** The monotonic time since which a replica of a log's partition has been out of sync. */
-    private final Map<PartitionLog, Long> underReplicatedSinceMs = new WeakHashMap<>();
 
     private boolean isClosed;
 
@@ -168,8 +160,8 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
                     && each.damage().isSound()
                     && !damaged.contains(each)) {
                 CleanablePart part = partOf(partition, cleaner, nowMs);
-                boolean isWaiting = waitsForReplica(partition);
-                if (part != null && cleaner.isDue(each, part) && (!isWaiting || part.isOverdue())) {
+
+                if (part != null && cleaner.isDue(each, part)) {
                     due.add(new Candidate(partition, part));
                 }
             }
@@ -177,18 +169,6 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
         due.sort(Comparator.comparing((Candidate candidate) -> !candidate.part().isOverdue())
                 .thenComparing(candidate -> -candidate.part().dirtyRatio()));
         return due;
-    }
-
-    /** A replica that returns to a compacted log must copy all of it again, so a short absence defers the cleaning. */
-    private boolean waitsForReplica(Partition partition) {
-        PartitionLog each = partition.log();
-        if (!partition.isUnderReplicated()) {
-            underReplicatedSinceMs.remove(each);
-            return false;
-        }
-        long nowMs = System.nanoTime() / 1_000_000;
-        return nowMs - underReplicatedSinceMs.computeIfAbsent(each, key -> nowMs)
-                < Math.min(MAX_REPLICA_WAIT_MS, each.config().compaction().deleteRetentionMs());
     }
 
     private @Nullable CleanablePart partOf(Partition partition, LogCleaner cleaner, long nowMs) {

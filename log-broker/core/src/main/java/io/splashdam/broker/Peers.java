@@ -25,6 +25,9 @@ public interface Peers extends TransactionPeers, AutoCloseable {
     /** The tagged field of DescribeLogDirs with a call between web consoles, and with its response (ADR 86). */
     int CONSOLE_TAG = 21_318;
 
+    /** The tagged field of a partition in a Fetch response that has the two offsets of its deletions (ADR 105). */
+    int DELETIONS_TAG = 21_319;
+
     /**
      * Returns a new connection on which this broker fetches as a follower.
      *

@@ -29,6 +29,7 @@ final class Repairs {
 
     private final LogDirectory directory;
     private final StepAside stepAside;
+    private final RepairSpace space;
 
     /** Since when each log has been waiting for another leader. {@code Long.MAX_VALUE} once that has been logged. */
     private final Map<PartitionLog, Long> blockedSinceMs = new HashMap<>();
@@ -36,6 +37,12 @@ final class Repairs {
     Repairs(LogDirectory directory, StepAside stepAside) {
         this.directory = directory;
         this.stepAside = stepAside;
+        space = new RepairSpace(directory, stepAside::hasTwoOtherCopies);
+    }
+
+    /** Returns what limits the copies. It may be used without the lock. */
+    RepairSpace space() {
+        return space;
     }
 
     /**
@@ -52,6 +59,7 @@ final class Repairs {
     /** Advances the repair of each replica, and returns the logs that must be cut now. */
     List<LogAdjustment> advance(List<Partition> replicas, long nowMs) {
         List<LogAdjustment> cuts = new ArrayList<>();
+        List<Partition> unsound = new ArrayList<>();
         blockedSinceMs
                 .keySet()
                 .removeIf(each -> each.isDeleted() || each.damage().isSound());
@@ -64,9 +72,15 @@ final class Repairs {
                     // Appends and checkpoints report a full or failed disk. The next tick tries again.
                     log.debug("Could not continue the repair of {}: {}", each, FailureText.of(e));
                 }
+                unsound.add(each);
                 stepAside.wakeUp();
                 reportIfBlocked(each, nowMs);
             }
+        }
+        try {
+            space.update(unsound);
+        } catch (IOException e) {
+            log.debug("Could not free space for repairs: {}", FailureText.of(e));
         }
         return cuts;
     }

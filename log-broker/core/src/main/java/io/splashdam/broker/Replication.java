@@ -147,6 +147,7 @@ final class Replication implements MetadataListener, AutoCloseable {
                 this::adjustLogs,
                 throttles.follower(),
                 stepAside::isPaused,
+                repairs.space()::tryTake,
                 config.fetchWaitMs());
         scheduler.schedule(TICK_MS, this::tick);
         stepAside.wakeUp();
@@ -277,7 +278,7 @@ final class Replication implements MetadataListener, AutoCloseable {
 
     private void update(Partition replica, PartitionImage state, ReplicaSettings settings) {
         replica.setTrafficListener(storage.traffic().of(replica.topic()));
-        replica.setUnderReplicated(state.isr().size() < state.replicas().size());
+
         replica.update(state.isr().contains(image.nodeId()), throttles.select(replica, settings));
         if (replica.isInSync() && !state.isRecovering()) {
             replica.log().damage().markInSync();

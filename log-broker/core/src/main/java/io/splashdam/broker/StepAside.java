@@ -207,6 +207,12 @@ final class StepAside {
         return rules != null && rules.hasOtherLeader();
     }
 
+    /** Returns whether the partition of a replica has two other in-sync replicas. */
+    synchronized boolean hasTwoOtherCopies(Partition replica) {
+        AsideRules rules = rulesOf(replica);
+        return rules != null && rules.hasTwoOtherCopies();
+    }
+
     /** Returns whether another replica has taken over, so that the damaged part of a log may be set aside. */
     synchronized boolean isRelieved(Partition replica) {
         AsideRules rules = rulesOf(replica);

@@ -42,6 +42,7 @@ public final class BatchFilter {
     private final BitSet survivors = new BitSet();
 
     private long removedRecords;
+    private long expiredTo;
     private @Nullable MalformedBatchException damage;
 
     /**
@@ -105,6 +106,11 @@ public final class BatchFilter {
         return removedRecords;
     }
 
+    /** Returns the offset after the last tombstone or marker that has been removed because it has expired, or 0. */
+    public long expiredTo() {
+        return expiredTo;
+    }
+
     private BatchRetention decideMarker(BatchView batch) {
         boolean endsNothing = open.removeIfEmpty(batch);
         if (!endsNothing && batch.count() > 0) {
@@ -115,7 +121,11 @@ public final class BatchFilter {
         }
         // Unlike Kafka, the marker is kept in the batch, because recovery needs it to restore the producer's epoch.
         boolean isNeeded = isLastOfProducer(batch) || batch.nextOffset() == end;
-        return hasExpired(batch) && !isNeeded ? drop(batch) : BatchRetention.KEEP;
+        if (isNeeded || !hasExpired(batch)) {
+            return BatchRetention.KEEP;
+        }
+        expiredTo = batch.nextOffset();
+        return drop(batch);
     }
 
     private BatchRetention decideRecords(BatchView batch) {
@@ -133,6 +143,8 @@ public final class BatchFilter {
                 survivors.set(index);
                 kept++;
                 hasTombstone |= !cursor.record().hasValue();
+            } else if (survives(cursor.record(), true)) {
+                expiredTo = cursor.record().offset() + 1;
             }
         }
         damage = cursor.damage();

@@ -8,8 +8,10 @@ import io.splashdam.broker.follower.LeaderConnection.Position;
 import io.splashdam.broker.follower.LeaderConnection.Records;
 import io.splashdam.broker.follower.LeaderConnection.Refused;
 import io.splashdam.broker.follower.LogAdjustment.Kind;
+import io.splashdam.broker.log.Deletions;
 import io.splashdam.broker.log.EpochEnd;
 import io.splashdam.broker.log.LogDamage;
+import io.splashdam.broker.log.LogDeletions;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.replication.ReplicationThrottle;
@@ -24,7 +26,13 @@ final class Follower {
     private final long minFetchOffset;
     private final Backoff backoff = new Backoff();
     private final BatchView view = new BatchView();
+
+    /** The copy of all records. */
     private final FullCopy fullCopy;
+
+    /** The copy of the records of open transactions. */
+    private final FullCopy transactionsCopy = new FullCopy(false);
+
     private long leaderHighWatermark = Long.MAX_VALUE;
     private long readUntilMs = Long.MIN_VALUE;
 
@@ -67,9 +75,8 @@ final class Follower {
     /** Reports only flushed records, so that a committed record is durable on every in-sync replica. */
     Position position(int maxBytes, long nowMs) {
         long end = partition.flushedEnd();
-        // A transaction can still be open although its records have been deleted.
-        fullCopy.onRequest(
-                end == partition.startOffset() && partition.committed().lastStableOffset() == end, nowMs);
+        fullCopy.onRequest(isEmpty(), nowMs);
+        transactionsCopy.onRequest(partition.flushedStableEnd() == end, nowMs);
         return new Position(
                 partition.log().id(),
                 partition.leaderEpoch(),
@@ -78,6 +85,12 @@ final class Follower {
                 partition.startOffset(),
                 maxBytes,
                 hasReaders(nowMs) && partition.highWatermark() < end ? partition.highWatermark() : Long.MAX_VALUE);
+    }
+
+    /** A transaction can still be open although its records have been deleted. */
+    private boolean isEmpty() {
+        return partition.flushedEnd() == partition.startOffset()
+                && partition.flushedStableEnd() == partition.flushedEnd();
     }
 
     /** Learning each high watermark at once can double the number of fetches, so it is only done for consumers. */
@@ -90,18 +103,26 @@ final class Follower {
 
     /** Notes that a request has failed. */
     void onUnanswered() {
+        endCopies();
+    }
+
+    private void endCopies() {
         fullCopy.end();
+        transactionsCopy.end();
     }
 
     Action decide(Fetched fetched, long nowMs) {
         if (fetched instanceof Records records) {
             count(records);
-            Action action = onRecords(records);
-            return fullCopy.isRunning(nowMs) ? whileCopying(action, records) : requireComplete(action);
+            Action action = checkGaps(onRecords(records, nowMs), records.deletions(), nowMs);
+            if (partition.isInSync() && partition.flushedEnd() >= records.highWatermark()) {
+                fullCopy.end();
+            }
+            return action;
         }
         // A leader that cannot read its log has noted the request all the same.
         if (!fetched.equals(new Refused(ErrorCode.KAFKA_STORAGE_ERROR))) {
-            fullCopy.end();
+            endCopies();
         }
         if (fetched instanceof Diverged diverged) {
             return onDiverged(diverged.end());
@@ -124,43 +145,58 @@ final class Follower {
 
     /**
      * Notes that batches are taken from the segments that were set aside. The leader may have removed their tombstones
-     * and markers long ago, so no record may be missing after them.
+     * and markers long ago.
      */
     void onSalvaged() {
-        fullCopy.end();
+        endCopies();
+        partition.log().deletions().onCopy(0, false);
     }
 
-    private Action whileCopying(Action action, Records fetched) {
-        if (partition.isInSync() && partition.flushedEnd() >= fetched.highWatermark()) {
-            fullCopy.end();
+    /** Replaces an action that may pass over a tombstone or a marker for one of this replica's records (ADR 105). */
+    private Action checkGaps(Action action, Deletions leaders, long nowMs) {
+        long end = partition.flushedEnd();
+        long gapsEnd = 0;
+        if (action instanceof Append append && append.records().batches().hasRemaining()) {
+            gapsEnd = endOfGaps(append.records().batches());
+        } else if (action instanceof Adjust adjust && adjust.adjustment().kind() == Kind.SKIP) {
+            gapsEnd = adjust.adjustment().offset();
+        } else {
+            return action;
         }
+        LogDeletions own = partition.log().deletions();
+        if (gapsEnd > 0 && leaders.expiredTo() > end) {
+            boolean lacksNoTombstone = leaders.expiredTo() <= own.current().appliedTo();
+            if (!fullCopy.isRunning(nowMs) && !(lacksNoTombstone && transactionsCopy.isRunning(nowMs))) {
+                return copyAgain(lacksNoTombstone);
+            }
+            own.expireTo(leaders.equals(Deletions.UNKNOWN) ? gapsEnd : leaders.expiredTo());
+        }
+        own.onCopy(leaders.appliedTo(), isEmpty());
         return action;
     }
 
-    /** Replaces an action that would pass over compacted records. Only committed records are compacted. */
-    private Action requireComplete(Action action) {
-        boolean isCompacted = action instanceof Append append
-                ? lacksRecords(append.records().batches())
-                : action instanceof Adjust adjust && adjust.adjustment().kind() == Kind.SKIP;
-        if (!isCompacted) {
-            return action;
-        }
+    /** Only committed records are compacted, so a replica that counts as in sync has outdated metadata. */
+    private Action copyAgain(boolean onlyOpenTransactions) {
         if (!partition.isInSync()) {
+            if (onlyOpenTransactions && partition.flushedStableEnd() >= partition.startOffset()) {
+                return adjust(Kind.REWIND, partition.flushedStableEnd(), 0);
+            }
             // The replica stops fetching until its log has been set aside.
             partition.log().damage().reportOutdated(partition.startOffset());
         }
         return new Retry("the leader lacks records after offset " + partition.flushedEnd());
     }
 
-    private boolean lacksRecords(ByteBuffer batches) {
+    /** Returns the offset after the last batch in or before which records are missing, or 0 if none are. */
+    private long endOfGaps(ByteBuffer batches) {
+        long gapsEnd = 0;
         long nextOffset = partition.flushedEnd();
         for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
-            nextOffset += view.wrap(batches, at).count();
-            if (view.nextOffset() > nextOffset) {
-                return true;
-            }
+            view.wrap(batches, at);
+            gapsEnd = view.nextOffset() > nextOffset + view.count() ? view.nextOffset() : gapsEnd;
+            nextOffset = view.nextOffset();
         }
-        return false;
+        return gapsEnd;
     }
 
     private void count(Records fetched) {
@@ -194,7 +230,7 @@ final class Follower {
                 : new Retry(ErrorCode.OFFSET_OUT_OF_RANGE.name());
     }
 
-    private Action onRecords(Records fetched) {
+    private Action onRecords(Records fetched, long nowMs) {
         if (hasUnconfirmedRecords(fetched.logStartOffset())) {
             return adjust(Kind.RESTART, fetched.logStartOffset(), 0);
         }
@@ -206,7 +242,10 @@ final class Follower {
         }
         if (validBytes > 0 || !view.wrap(batches, batches.position()).isComplete()) {
             return new Append(new Records(
-                    batches.slice(batches.position(), validBytes), fetched.highWatermark(), fetched.logStartOffset()));
+                    batches.slice(batches.position(), validBytes),
+                    fetched.highWatermark(),
+                    fetched.logStartOffset(),
+                    fetched.deletions()));
         }
         long end = partition.flushedEnd();
         boolean isEmpty = end == partition.startOffset();
@@ -219,7 +258,10 @@ final class Follower {
             return adjust(Kind.RESTART, view.baseOffset(), end);
         }
         if (view.lastOffset() - end > Integer.MAX_VALUE) {
-            return adjust(isEmpty ? Kind.RESTART : Kind.SKIP, view.baseOffset(), view.baseOffset());
+            return adjust(
+                    isEmpty ? Kind.RESTART : Kind.SKIP,
+                    view.baseOffset(),
+                    fullCopy.isRunning(nowMs) ? view.baseOffset() : 0);
         }
         return new Retry(
                 "the batch at offset " + view.baseOffset() + " does not continue the log, which ends at " + end);

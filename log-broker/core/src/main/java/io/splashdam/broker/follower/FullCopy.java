@@ -3,9 +3,8 @@ package io.splashdam.broker.follower;
 import io.splashdam.broker.replication.InSyncReplicas;
 
 /**
- * Tracks whether a follower is copying a log from its start, from one leader and without an interruption. Only then can
- * it accept that the leader has compacted records before they were fetched. Otherwise a tombstone or a transaction marker
- * for one of the follower's records may be among them (ADR 77). Not thread-safe.
+ * Tracks whether a follower has copied some records from one leader without an interruption. That leader keeps the
+ * tombstones and transaction markers that refer to them (ADR 77). Not thread-safe.
  */
 final class FullCopy {
     /** The margin covers clocks that run at different speeds. */
@@ -26,7 +25,7 @@ final class FullCopy {
     /**
      * Notes a fetch request.
      *
-     * @param isEmpty whether the follower has nothing that a tombstone or a marker could refer to
+     * @param isEmpty whether the follower has none of those records yet
      */
     void onRequest(boolean isEmpty, long nowMs) {
         confirmedMs = isEmpty ? NEVER : requestedMs;

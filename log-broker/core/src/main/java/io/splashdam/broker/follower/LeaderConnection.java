@@ -1,6 +1,7 @@
 package io.splashdam.broker.follower;
 
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.log.Deletions;
 import io.splashdam.broker.log.EpochEnd;
 import io.splashdam.broker.log.TopicIdPartition;
 import java.nio.ByteBuffer;
@@ -39,8 +40,10 @@ public interface LeaderConnection {
      * @param batches the next batches, if any; the last one may be incomplete
      * @param highWatermark the leader's high watermark
      * @param logStartOffset the leader's log start offset
+     * @param deletions tells whether tombstones or markers may be missing between the batches
      */
-    record Records(ByteBuffer batches, long highWatermark, long logStartOffset) implements Fetched {}
+    record Records(ByteBuffer batches, long highWatermark, long logStartOffset, Deletions deletions)
+            implements Fetched {}
 
     /**
      * The follower has records that the leader does not have.

@@ -18,6 +18,8 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
     public enum Kind {
         /** Records from the offset on are removed. */
         TRUNCATE,
+        /** Records from the offset on are removed although they are committed, and are then copied again. */
+        REWIND,
         /** All records are removed. */
         RESTART,
         /** All records are kept, and a gap follows them. */
@@ -29,7 +31,7 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
     /** Prepares the change for the checkpointer. */
     public LogCheckpoint.Truncation plan() throws IOException {
         return switch (kind) {
-            case TRUNCATE -> partition.log().truncator().planTruncation(offset);
+            case TRUNCATE, REWIND -> partition.log().truncator().planTruncation(offset);
             case RESTART -> partition.log().truncator().planRestart(offset);
             case SKIP -> partition.log().truncator().planSkip(offset);
             case SET_ASIDE -> partition.log().truncator().planSetAside();

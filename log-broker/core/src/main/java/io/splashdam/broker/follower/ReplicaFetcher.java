@@ -5,6 +5,8 @@ import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.follower.LeaderConnection.Fetched;
 import io.splashdam.broker.follower.LeaderConnection.Position;
 import io.splashdam.broker.follower.LeaderConnection.Records;
+import io.splashdam.broker.log.Deletions;
+import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.partition.AppendRule;
@@ -66,6 +68,7 @@ public final class ReplicaFetcher {
      * @param adjuster changes the logs and adds their replicas again; it may block
      * @param throttle limits the replicas that are throttled and not in sync
      * @param isPaused tells whether a replica must not fetch now, because it would join the in-sync replicas
+     * @param space limits what a replica appends while it has segments that were set aside
      * @param maxWaitMs {@code replica.fetch.wait.max.ms}
      */
     public record Services(
@@ -75,7 +78,14 @@ public final class ReplicaFetcher {
             Consumer<List<LogAdjustment>> adjuster,
             ReplicationThrottle throttle,
             Predicate<Partition> isPaused,
+            Space space,
             int maxWaitMs) {}
+
+    /** Grants disk space. */
+    public interface Space {
+        /** Returns whether this many bytes may be appended to a log. Does not block. */
+        boolean tryTake(PartitionLog log, int bytes);
+    }
 
     /** Creates a fetcher without replicas. */
     public ReplicaFetcher(int leaderId, Services services) {
@@ -302,18 +312,34 @@ public final class ReplicaFetcher {
         Partition partition = follower.partition();
         if (batches.hasRemaining() && !partition.isClosed()) {
             follower.onSalvaged();
-            append(current, follower, new Records(batches, partition.highWatermark(), partition.startOffset()));
+            append(
+                    current,
+                    follower,
+                    new Records(batches, partition.highWatermark(), partition.startOffset(), Deletions.UNKNOWN));
         } else {
             delay(follower, "the leader cannot read offset " + partition.flushedEnd());
         }
     }
 
-    private void append(Round current, Follower follower, Records records) {
+    private synchronized void append(Round current, Follower follower, Records records) {
         if (!records.batches().hasRemaining()) {
             onCopied(current, follower, records);
             return;
         }
         Partition partition = follower.partition();
+        if (!partition.log().deletions().isStored()) {
+            current.pendingSteps++;
+            services.scheduler().schedule(0, () -> storeAndAppend(current, follower, records));
+            return;
+        }
+        if (!services.space().tryTake(partition.log(), records.batches().remaining())) {
+            delay(
+                    follower,
+                    "the disk is almost full, and the *.aside files in "
+                            + partition.log().directory()
+                            + " may be the last sound copy; free space, start the other replicas, or move these files away");
+            return;
+        }
         withdraw(partition.log().id());
         current.pendingSteps++;
         AppendCallback callback = new AppendCallback() {
@@ -333,6 +359,20 @@ public final class ReplicaFetcher {
         };
         services.ring()
                 .submit(() -> services.ring().tryAppend(partition, records.batches(), AppendRule.COPY, callback));
+    }
+
+    private void storeAndAppend(Round current, Follower follower, Records records) {
+        try {
+            if (follower.partition().log().deletions().store()) {
+                append(current, follower, records);
+            } else {
+                delay(follower, "the checkpoint cannot be written");
+            }
+        } catch (IOException e) {
+            delay(follower, FailureText.of(e));
+        } finally {
+            finishStep(current);
+        }
     }
 
     private synchronized void onCopied(Round current, Follower follower, Records leaders) {

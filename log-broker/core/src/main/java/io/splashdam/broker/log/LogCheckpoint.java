@@ -31,6 +31,9 @@ public interface LogCheckpoint {
     /** Marks the log as having data that the next checkpoint must force. */
     void noteDirty(PartitionLog log);
 
+    /** Writes a checkpoint for one log. */
+    void checkpoint(PartitionLog log) throws IOException;
+
     /** Truncates logs. Returns when one checkpoint on the disk has all new ends and the logs have been cut. */
     void truncate(Map<PartitionLog, TruncationFinder> finders) throws IOException;
 

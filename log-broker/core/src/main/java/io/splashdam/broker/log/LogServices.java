@@ -79,6 +79,10 @@ public final class LogServices {
         checkpoint.noteDirty(log);
     }
 
+    void checkpoint(PartitionLog log) throws IOException {
+        checkpoint.checkpoint(log);
+    }
+
     void truncate(PartitionLog log, LogCheckpoint.TruncationFinder finder) throws IOException {
         checkpoint.truncate(Map.of(log, finder));
     }

@@ -1,7 +1,6 @@
 package io.splashdam.broker.log;
 
 import io.splashdam.broker.log.disk.CorruptLogException;
-import io.splashdam.broker.log.segment.AsideFiles;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.segment.Segment;
@@ -128,17 +127,11 @@ public final class LogTruncator {
 
     private void finishSetAside(Segment[] before, Segment[] kept, LogEnd newEnd) throws IOException {
         boolean isEmpty = kept.length == 1;
-        // Keeping each interrupted copy could fill the disk, and together they could bring deleted keys back.
-        boolean isInterruptedCopy = log.damage().isOutdated()
-                && !AsideFiles.list(services.disk(), log.directory()).isEmpty();
+        long formerEnd = log.endOffset();
         continueAt(newEnd);
         log.segments().keep(kept);
         for (int i = kept.length - 1; i < before.length; i++) {
-            if (isInterruptedCopy) {
-                services.discard(before[i]);
-            } else {
-                before[i].setAside();
-            }
+            before[i].setAside(i + 1 < before.length ? before[i + 1].baseOffset() : formerEnd);
         }
         producerSnapshots.deleteAfter(isEmpty ? -1 : newEnd.offset());
         services.disk().forceDirectory(log.directory());

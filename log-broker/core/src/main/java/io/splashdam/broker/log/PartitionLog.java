@@ -37,6 +37,7 @@ public final class PartitionLog {
     private final LogTruncator truncator;
     private final LogRetention retention;
     private final LogDamage damage;
+    private final LogDeletions deletions;
 
     private volatile LogConfig config;
     private volatile long cleanedTo;
@@ -68,6 +69,7 @@ public final class PartitionLog {
         this.services = services;
         this.directory = services.directoryOf(id);
         this.damage = new LogDamage(services.disk(), directory);
+        this.deletions = new LogDeletions(this, services);
         this.segments = new Segments(segments);
         this.end = end;
         this.startOffset = startOffset;
@@ -166,6 +168,11 @@ public final class PartitionLog {
     /** Returns what is known about damage, and takes reports of it. */
     public LogDamage damage() {
         return damage;
+    }
+
+    /** Returns what has become of the tombstones and transaction markers. */
+    public LogDeletions deletions() {
+        return deletions;
     }
 
     /** Returns the segments of the log. */

@@ -47,7 +47,7 @@ public final class Partition {
     private final @Nullable Leadership leadership;
     private volatile @Nullable ReplicationThrottle throttle;
     private volatile boolean isInSync;
-    private volatile boolean isUnderReplicated;
+    
     private volatile boolean wasRead;
     private volatile boolean wasCompared;
     private volatile boolean closed;
@@ -131,15 +131,7 @@ public final class Partition {
         return isInSync;
     }
 
-    /** Notes whether the metadata of the cluster lists any replica as out of sync. */
-    public void setUnderReplicated(boolean isUnderReplicated) {
-        this.isUnderReplicated = isUnderReplicated;
-    }
-
-    /** Returns whether any replica of the partition is out of sync. */
-    public boolean isUnderReplicated() {
-        return isUnderReplicated;
-    }
+    
 
     /** Returns the throttle that the replication of this replica counts towards, or null if there is none. */
     public @Nullable ReplicationThrottle throttle() {
@@ -299,6 +291,11 @@ public final class Partition {
     /** Returns the offset up to which the log is as durable as the topic requires. */
     public long flushedEnd() {
         return watermarks.flushedEnd();
+    }
+
+    /** Returns the start of the oldest transaction that is open at {@link #flushedEnd}, or else that offset. */
+    public long flushedStableEnd() {
+        return watermarks.flushedStableEnd();
     }
 
     /** Notifies all progress listeners. */

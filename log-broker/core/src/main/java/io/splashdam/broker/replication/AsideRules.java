@@ -105,6 +105,16 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
         return isInSync() && state.leader() != self && !state.isRecovering();
     }
 
+    /** Returns whether two other replicas are in sync. A single one may have damage that has not been found yet. */
+    public boolean hasTwoOtherCopies() {
+        return hasOtherLeader()
+                && state.isr().stream()
+                                .filter(id ->
+                                        id != self && !state.asideReplicas().contains(id))
+                                .count()
+                        >= 2;
+    }
+
     /** Returns whether another replica leads. */
     public boolean hasOtherLeader() {
         return state.isOnline() && state.leader() != self;

@@ -17,6 +17,7 @@ public final class Watermarks {
 
     private final Deque<Committed> flushes = new ArrayDeque<>(2);
     private volatile long flushedEnd;
+    private volatile long flushedStableEnd;
     private volatile long highWatermark;
     private volatile long lastStableOffset;
 
@@ -59,6 +60,7 @@ public final class Watermarks {
             flushes.removeLast();
         }
         flushes.add(new Committed(offset, stable));
+        flushedStableEnd = stable;
         flushedEnd = offset;
     }
 
@@ -78,6 +80,11 @@ public final class Watermarks {
     /** Returns the offset up to which the log is as durable as the topic requires. */
     public long flushedEnd() {
         return flushedEnd;
+    }
+
+    /** Returns the last stable offset that the log has when all flushed records are committed. */
+    public long flushedStableEnd() {
+        return flushedStableEnd;
     }
 
     /** Returns the high watermark. */

@@ -2,6 +2,7 @@ package io.splashdam.broker.follower;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.log.Deletions;
 import io.splashdam.broker.log.directory.LogFixture;
 import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.partition.Partition;
@@ -24,7 +25,7 @@ class FollowerTest {
         }
         // The request of an empty replica begins a copy, during which gaps are expected.
         follower.position(batches.capacity(), 0);
-        return follower.decide(new LeaderConnection.Records(batches.flip(), 100, 0), 0)
+        return follower.decide(new LeaderConnection.Records(batches.flip(), 100, 0, Deletions.UNKNOWN), 0)
                         instanceof Follower.Append append
                 ? append.records().batches().remaining() / BatchView.HEADER_BYTES
                 : -1;

@@ -2,6 +2,7 @@ package io.splashdam.broker.simulation;
 
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
+import io.splashdam.broker.log.disk.DiskSpace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ public final class SimulatedDisk implements Disk {
     private Runnable meanwhile = () -> {};
     private long failedForces;
     private long surprises;
+    private @Nullable Supplier<DiskSpace> space;
 
     public SimulatedDisk(RandomGenerator random) {
         this.random = random;
@@ -40,6 +43,21 @@ public final class SimulatedDisk implements Disk {
     /** Sets whether files can bypass the page cache. Their writes must be aligned, and are lost or torn like others until a force. */
     public void allowDirect(boolean isAllowed) {
         allowsDirect = isAllowed;
+    }
+
+    /** Sets what the disk reports as its space. Writes do not depend on it. */
+    public void reportSpace(Supplier<DiskSpace> reported) {
+        space = reported;
+    }
+
+    @Override
+    public DiskSpace space() {
+        return space == null ? DiskSpace.UNKNOWN : space.get();
+    }
+
+    @Override
+    public long usableBytes() {
+        return space == null ? Long.MAX_VALUE : space.get().usableBytes();
     }
 
     /** Schedules a crash after the given number of further operations. */

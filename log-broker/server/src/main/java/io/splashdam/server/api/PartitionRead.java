@@ -90,7 +90,11 @@ final class PartitionRead {
         boolean hasNothing =
                 isFull || response.hasDiverged() || wanted.fetchOffset() >= from.readableEnd(isolationLevel);
         try {
+            long cleanedTo = from.log().cleanedTo();
             LogSlice slice = hasNothing ? null : from.read(wanted.fetchOffset(), maxBytes, isolationLevel, mayExceed);
+            if (slice != null && isolationLevel == IsolationLevel.FOLLOWER) {
+                response.deletions(from.log().deletions().afterRead(cleanedTo));
+            }
             response.aborted(isolationLevel == IsolationLevel.READ_COMMITTED ? aborted(slice) : null);
             return new PartitionRead(response, wanted.fetchOffset(), from, slice);
         } catch (OffsetOutOfRangeException e) {

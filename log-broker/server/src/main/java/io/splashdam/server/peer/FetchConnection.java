@@ -1,11 +1,14 @@
 package io.splashdam.server.peer;
 
 import io.netty.buffer.ByteBuf;
+import io.splashdam.broker.Peers;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ReplicationConfig;
 import io.splashdam.broker.follower.LeaderConnection;
+import io.splashdam.broker.log.Deletions;
 import io.splashdam.broker.log.EpochEnd;
 import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.server.wire.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -157,7 +160,11 @@ final class FetchConnection implements LeaderConnection {
         }
         ByteBuffer batches =
                 partition.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
-        return new Records(batches, partition.highWatermark(), partition.logStartOffset());
+        Deletions deletions = TaggedFields.find(partition, Peers.DELETIONS_TAG)
+                .map(ByteBuffer::wrap)
+                .map(field -> new Deletions(field.getLong(), field.getLong()))
+                .orElse(Deletions.UNKNOWN);
+        return new Records(batches, partition.highWatermark(), partition.logStartOffset(), deletions);
     }
 
     /** A fetch response with an error does not contain the leader's offsets. */

@@ -1,7 +1,9 @@
 package io.splashdam.server.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.splashdam.broker.Peers;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.log.Deletions;
 import io.splashdam.server.net.Buffers;
 import io.splashdam.server.net.Payload;
 import java.nio.ByteBuffer;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  partition (4) · error (2) · high watermark (8) · last stable offset (8) · from 5: log start offset (8)
  *  · [ aborted: producer id (8) · first offset (8) ] · from 11: preferred read replica (4) · records
- *  · tagged: 0 diverging epoch, 1 current leader
+ *  · tagged: 0 diverging epoch, 1 current leader, 21319 deletions
  * </pre>
  */
 public final class FetchedPartition {
@@ -39,6 +41,7 @@ public final class FetchedPartition {
     private long divergingEndOffset = -1;
     private int leaderId = -1;
     private int leaderEpoch = -1;
+    private Deletions deletions = Deletions.UNKNOWN;
     private @Nullable List<Part> parts;
     private int recordsBytes;
 
@@ -96,6 +99,12 @@ public final class FetchedPartition {
     public FetchedPartition currentLeader(int nodeId, int epoch) {
         this.leaderId = nodeId;
         this.leaderEpoch = epoch;
+        return this;
+    }
+
+    /** Tells a follower whether tombstones or markers may be missing between the records. */
+    public FetchedPartition deletions(Deletions deletions) {
+        this.deletions = deletions;
         return this;
     }
 
@@ -216,7 +225,8 @@ public final class FetchedPartition {
     private void writeTags(ByteBufWritable out) {
         boolean hasDiverged = hasDiverged();
         boolean hasLeader = leaderId >= 0 || leaderEpoch >= 0;
-        out.writeUnsignedVarint((hasDiverged ? 1 : 0) + (hasLeader ? 1 : 0));
+        boolean hasDeletions = !deletions.equals(Deletions.UNKNOWN);
+        out.writeUnsignedVarint((hasDiverged ? 1 : 0) + (hasLeader ? 1 : 0) + (hasDeletions ? 1 : 0));
         if (hasDiverged) {
             out.writeUnsignedVarint(0);
             out.writeUnsignedVarint(DIVERGING_BYTES);
@@ -230,6 +240,12 @@ public final class FetchedPartition {
             out.writeInt(leaderId);
             out.writeInt(leaderEpoch);
             out.noTags(true);
+        }
+        if (hasDeletions) {
+            out.writeUnsignedVarint(Peers.DELETIONS_TAG);
+            out.writeUnsignedVarint(2 * Long.BYTES);
+            out.writeLong(deletions.expiredTo());
+            out.writeLong(deletions.appliedTo());
         }
     }
 

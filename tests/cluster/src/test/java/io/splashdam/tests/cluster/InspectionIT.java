@@ -88,7 +88,8 @@ class InspectionIT extends ClusterFixture {
                         old.segmentBase(),
                         old.position(),
                         Digests.NONE,
-                        old.isOs()))
+                        old.isOs(),
+                        old.deletions()))
                 .toList();
         new CheckpointFile(file.isClean(), file.generation(), file.covered(), entries).write(disk);
     }

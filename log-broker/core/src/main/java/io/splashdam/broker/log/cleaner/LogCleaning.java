@@ -157,7 +157,7 @@ public final class LogCleaning {
         } else if (isWaiting()) {
             acquire(0);
         } else if (copied != null) {
-            swap(copied);
+            swap(copied, decided);
         } else if (!groups.isEmpty()) {
             copy(groups.get(0), decided);
         } else {
@@ -370,10 +370,11 @@ public final class LogCleaning {
         });
     }
 
-    private void swap(CleanedFile copied) throws IOException {
+    private void swap(CleanedFile copied, BatchFilter decided) throws IOException {
         Segment cleaned = copied.finish();
         cleaned.transactions().copyFrom(groups.get(0), copied.abortMarkers());
-        if (!checkpointer.swap(log, groups.get(0), cleaned, view.truncations())) {
+        log.deletions().expireTo(decided.expiredTo());
+        if (!log.deletions().store() || !checkpointer.swap(log, groups.get(0), cleaned, view.truncations())) {
             throw new CleaningAborted();
         }
         written = null;

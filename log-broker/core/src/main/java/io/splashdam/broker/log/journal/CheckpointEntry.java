@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.journal;
 
+import io.splashdam.broker.log.Deletions;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
@@ -18,6 +19,7 @@ import java.util.UUID;
  * @param position the position in that segment at which the checkpoint ends
  * @param digest the digest of the segment at that position
  * @param isOs whether the log had {@code durability=os}, so that later batches are not in the journal
+ * @param deletions what has become of its tombstones and transaction markers
  */
 public record CheckpointEntry(
         UUID topicId,
@@ -28,8 +30,9 @@ public record CheckpointEntry(
         long segmentBase,
         int position,
         int digest,
-        boolean isOs) {
-    static final int BYTES = 16 + 4 + 8 + 8 + 8 + 8 + 4 + 4 + 1;
+        boolean isOs,
+        Deletions deletions) {
+    static final int BYTES = 16 + 4 + 8 + 8 + 8 + 8 + 4 + 4 + 1 + 8 + 8;
 
     /** Identifies a log in the checkpoint by its topic id and partition. */
     public record Key(UUID topicId, int partition) {
@@ -41,7 +44,7 @@ public record CheckpointEntry(
 
     /** Returns an entry that covers nothing of a log. */
     public static CheckpointEntry ofEmpty(TopicIdPartition id) {
-        return new CheckpointEntry(id.topicId(), id.partition(), 0, 0, 0, 0, 0, Digests.NONE, false);
+        return new CheckpointEntry(id.topicId(), id.partition(), 0, 0, 0, 0, 0, Digests.NONE, false, Deletions.NONE);
     }
 
     /** Returns an entry that covers a log up to {@code end}. */
@@ -60,7 +63,8 @@ public record CheckpointEntry(
                 end.segment().baseOffset(),
                 end.position(),
                 end.digest(),
-                log.config().durability() == Durability.OS);
+                log.config().durability() == Durability.OS,
+                log.deletions().current());
     }
 
     /** Returns the key of the log that this entry describes. */
@@ -78,10 +82,12 @@ public record CheckpointEntry(
                 .putLong(segmentBase)
                 .putInt(position)
                 .putInt(digest)
-                .put((byte) (isOs ? 1 : 0));
+                .put((byte) (isOs ? 1 : 0))
+                .putLong(deletions.expiredTo())
+                .putLong(deletions.appliedTo());
     }
 
-    static CheckpointEntry decode(ByteBuffer from, boolean hasDigest) {
+    static CheckpointEntry decode(ByteBuffer from, int version) {
         return new CheckpointEntry(
                 new UUID(from.getLong(), from.getLong()),
                 from.getInt(),
@@ -90,7 +96,8 @@ public record CheckpointEntry(
                 from.getLong(),
                 from.getLong(),
                 from.getInt(),
-                hasDigest ? from.getInt() : Digests.NONE,
-                from.get() != 0);
+                version > 1 ? from.getInt() : Digests.NONE,
+                from.get() != 0,
+                version > 2 ? new Deletions(from.getLong(), from.getLong()) : Deletions.UNKNOWN);
     }
 }

@@ -31,7 +31,7 @@ public record CheckpointFile(boolean isClean, long generation, long covered, Col
     /** The ASCII characters "SDCP". */
     private static final int MAGIC = 0x53444350;
 
-    private static final short VERSION = 2;
+    private static final short VERSION = 3;
     private static final int HEADER_BYTES = 4 + 2 + 1 + 8 + 8 + 4;
 
     /** Writes the file. Returns when the file and its name are on the disk. */
@@ -91,7 +91,7 @@ public record CheckpointFile(boolean isClean, long generation, long covered, Col
         int count = bytes.getInt();
         List<CheckpointEntry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            entries.add(CheckpointEntry.decode(bytes, version > 1));
+            entries.add(CheckpointEntry.decode(bytes, version));
         }
         return new CheckpointFile(isClean, generation, covered, entries);
     }

@@ -295,6 +295,7 @@ public final class Checkpointer implements LogCheckpoint {
      */
     private void covered(PartitionLog forced, long sequence, CheckpointEntry entry) {
         forced.coverage().covered(sequence, entry.offset(), nowMs);
+        forced.deletions().onCheckpoint(entry.deletions());
         if (forced.coverage().firstUncovered() != Long.MAX_VALUE) {
             noteDirty(forced);
         }
@@ -395,6 +396,7 @@ public final class Checkpointer implements LogCheckpoint {
      * Writes a checkpoint for one log. Required before a log that had {@code durability=os} gets its first journal
      * entry, because that entry must directly follow the data on the disk.
      */
+    @Override
     public synchronized void checkpoint(PartitionLog single) throws IOException {
         checkpoint(List.of(single), false);
         IOException failed = single.failure();

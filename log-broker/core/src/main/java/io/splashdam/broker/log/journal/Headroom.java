@@ -35,11 +35,16 @@ public final class Headroom {
         return new Headroom(disk::usableBytes, METADATA_BYTES + config.journalFileBytes());
     }
 
+    /** Returns how many bytes records may still use. */
+    long spareBytes() {
+        return usableBytes.getAsLong() - keptBytes;
+    }
+
     /** Accounts for a write, or throws if it would leave too little space. */
     synchronized void take(long bytes) throws IOException {
         creditBytes -= bytes + BLOCK_BYTES;
         if (creditBytes < 0) {
-            creditBytes = Math.min(MAX_CREDIT_BYTES, usableBytes.getAsLong() - keptBytes - bytes);
+            creditBytes = Math.min(MAX_CREDIT_BYTES, spareBytes() - bytes);
         }
         if (creditBytes < 0) {
             throw new IOException("No space left, except " + (keptBytes >> 20) + " MiB for the cluster's metadata");

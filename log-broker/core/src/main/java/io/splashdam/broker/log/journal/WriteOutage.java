@@ -55,6 +55,11 @@ public final class WriteOutage {
         }
     }
 
+    /** Returns how many bytes records may use before they are rejected. */
+    public long spareBytes() {
+        return headroom == null ? disk.usableBytes() : headroom.spareBytes();
+    }
+
     /** Calls {@code listener} each time this state begins. */
     public void onBegin(Runnable listener) {
         onBegin = listener;

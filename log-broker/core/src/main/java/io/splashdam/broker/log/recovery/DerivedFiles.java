@@ -69,6 +69,7 @@ final class DerivedFiles {
                 epochs,
                 abortsKnownTo,
                 stored.listed().values());
+        log.deletions().restore(checkpoint.deletions());
         CorruptLogException found = damage.lowest();
         if (found != null) {
             log.damage().report(found);

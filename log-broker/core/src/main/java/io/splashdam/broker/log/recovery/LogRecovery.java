@@ -14,6 +14,7 @@ import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CheckpointEntry;
 import io.splashdam.broker.log.journal.DurabilitySteps;
 import io.splashdam.broker.log.journal.JournalEntry;
+import io.splashdam.broker.log.segment.AsideFiles;
 import io.splashdam.broker.log.segment.BatchScanner;
 import io.splashdam.broker.log.segment.Digests;
 import io.splashdam.broker.log.segment.LogEnd;
@@ -26,6 +27,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +120,7 @@ final class LogRecovery {
         if (noted.cutOffset() == endOffset && position == 0) {
             Map<Long, Segment> removed = segments.tailMap(endOffset == startOffset ? 0 : endOffset);
             for (Segment each : removed.values()) {
-                each.setAside();
+                each.setAside(Objects.requireNonNullElse(segments.higherKey(each.baseOffset()), AsideFiles.UNKNOWN_END));
             }
             removed.clear();
             new ProducerSnapshots(disk, directory).deleteAfter(segments.isEmpty() ? -1 : endOffset);

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.recovery;
 
+import io.splashdam.broker.log.Deletions;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
@@ -75,7 +76,8 @@ final class StoredSegments {
     CheckpointEntry guessCheckpoint(CheckpointEntry.Key key, boolean isReplicated) {
         long first = fileSizes.isEmpty() || isReplicated ? 0 : fileSizes.firstKey();
         long last = fileSizes.isEmpty() ? 0 : fileSizes.lastKey();
-        return new CheckpointEntry(key.topicId(), key.partition(), 0, last, first, last, 0, Digests.NONE, true);
+        return new CheckpointEntry(
+                key.topicId(), key.partition(), 0, last, first, last, 0, Digests.NONE, true, Deletions.UNKNOWN);
     }
 
     /**

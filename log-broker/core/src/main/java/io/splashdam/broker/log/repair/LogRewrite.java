@@ -75,6 +75,8 @@ public final class LogRewrite {
     }
 
     private void run() throws IOException {
+        // The records that are given up may include tombstones and markers.
+        log.deletions().expireTo(endOffset);
         while (log.damage().isDamaged()) {
             directory.checkpointer().checkpoint(log);
             directory.checkpointer().truncate(Map.of(log, log.truncator()::planSetAside));

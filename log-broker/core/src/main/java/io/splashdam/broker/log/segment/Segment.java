@@ -413,13 +413,13 @@ public final class Segment {
      * Renames the segment to one of the {@link AsideFiles}, and deletes its indexes. The caller must force the
      * directory.
      */
-    public void setAside() throws IOException {
+    public void setAside(long endOffset) throws IOException {
         synchronized (this) {
             isReplaced = true;
         }
         indexFiles.delete();
         disk.delete(stem + LogFiles.TXN_INDEX);
-        file.rename(AsideFiles.newPath(disk, stem));
+        file.rename(AsideFiles.newPath(disk, stem, endOffset));
         file.closeWhenUnused();
     }
 

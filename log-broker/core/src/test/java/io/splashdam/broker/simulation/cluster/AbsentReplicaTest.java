@@ -34,6 +34,8 @@ class AbsentReplicaTest {
         script.endTransaction(0, false);
         script.writeInTransaction(1, "committed");
         script.endTransaction(1, true);
+        // A new leader epoch keeps no markers for a follower that has not fetched in it.
+        script.elect(2);
         compactRepeatedly();
 
         script.heal();
@@ -78,26 +80,6 @@ class AbsentReplicaTest {
         script.heal();
 
         assertThat(script.partition.state().isr()).containsExactly(3);
-        assertThat(script.keysOn(3)).contains("kept").doesNotContain("deleted");
-    }
-
-    @Test
-    void anInterruptedCopyIsNotKeptAside() throws IOException {
-        missCompactedRecords();
-        script.start(3);
-        script.cluster.await(
-                "the log is aside", () -> script.replica(3).log().damage().isIncomplete());
-        List<String> original = script.asideFilesOn(3);
-        Runnable join = script.holdIsrRequest();
-
-        script.replica(3).log().damage().reportOutdated(0);
-        script.cluster.await(
-                "the copy starts again",
-                () -> script.replica(3).log().truncator().count() > 1);
-
-        assertThat(script.asideFilesOn(3)).isNotEmpty().isEqualTo(original);
-        join.run();
-        script.heal();
         assertThat(script.keysOn(3)).contains("kept").doesNotContain("deleted");
     }
 

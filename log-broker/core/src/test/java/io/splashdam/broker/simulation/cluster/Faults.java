@@ -51,6 +51,10 @@ final class Faults {
         if (time.oneIn(3)) {
             cluster.setProposalListener(this::onProposal);
         }
+        if (time.oneIn(2)) {
+            cluster.machines.forEach(
+                    each -> each.capacity.setFreeBytes(DiskCapacity.MARGIN_BYTES + time.between(0, 3_000)));
+        }
         storage = new StorageFaults(cluster, this::restart);
         if (!time.oneIn(3)) {
             storage.start();
@@ -193,6 +197,8 @@ final class Faults {
         cluster.network.reconnectAll();
         for (Machine machine : cluster.machines) {
             machine.crashAfter(Long.MAX_VALUE, () -> {});
+            // A repair waits for space if its partition has only one other replica.
+            machine.capacity.setFreeBytes(Integer.MAX_VALUE);
             machine.setMetadataLag(0);
             machine.start();
         }

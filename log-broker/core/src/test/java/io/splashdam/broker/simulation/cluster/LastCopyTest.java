@@ -23,6 +23,7 @@ class LastCopyTest {
     void theFollowerKeepsItsRecordsAndIsNotElectedWithoutThem() throws IOException {
         script.commit("precious");
         script.fail(2, KILL);
+        script.write(ACKS_ALL, new BatchBuilder(), "deleted", null);
         compactAndDamage();
         script.start(2);
         assertStopsWithout("other");

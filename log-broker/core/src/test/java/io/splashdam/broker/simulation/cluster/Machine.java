@@ -20,6 +20,7 @@ final class Machine {
     private static final int STALL_TIMEOUT_MS = 500;
 
     final int id;
+    final DiskCapacity capacity = new DiskCapacity(this);
 
     /** Limits the records that the broker fetches. */
     final Capacity bandwidth = new Capacity();
@@ -66,6 +67,7 @@ final class Machine {
             return;
         }
         time.count("start", id);
+        disk.reportSpace(capacity::space);
         process = cluster.network.startProcess(id);
         process.wrapSteps(step -> () -> runAndCheck(step));
         observer = new ReplicaObserver(cluster.history, id);
@@ -102,6 +104,7 @@ final class Machine {
             if (broker != null && !disk.isDown()) {
                 broker.afterStep();
                 observer.check(broker, isDamaged);
+                capacity.check();
             }
         } catch (SimulatedCrash crash) {
             // Handled below, because a future may also have caught it.

@@ -36,7 +36,7 @@ final class Script {
     Script(List<Integer> replicas, int minIsr, Map<String, String> settings) {
         Map<String, String> configs = new TreeMap<>(settings);
         configs.put("min.insync.replicas", String.valueOf(minIsr));
-        configs.put("internal.segment.bytes", "200");
+        configs.putIfAbsent("internal.segment.bytes", "200");
         controller.createTopic(NAME.topic(), configs, List.of(replicas));
         partition = cluster.history.of(NAME);
         awaitLeader(replicas.get(0));

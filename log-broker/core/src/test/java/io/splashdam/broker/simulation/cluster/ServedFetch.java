@@ -118,10 +118,14 @@ final class ServedFetch implements ProgressListener {
                         .onFetch(new FollowerFetch(
                                 followerId, brokerEpoch, position.offset(), position.logStartOffset()))
                 : check.error();
+        long cleanedTo = partition.log().cleanedTo();
         try {
             return error.isNone()
                     ? new Records(
-                            batches(partition, position.offset()), partition.highWatermark(), partition.startOffset())
+                            batches(partition, position.offset()),
+                            partition.highWatermark(),
+                            partition.startOffset(),
+                            partition.log().deletions().afterRead(cleanedTo))
                     : new Refused(error);
         } catch (CorruptLogException e) {
             time.count("damage fetched", e.getMessage());
