@@ -162,7 +162,7 @@ public final class LogAppender {
         log.setEnd(new LogEnd(staged.nextOffset(), segment, position + bytes, segment.digest()));
         staged.clear(log.end().offset());
         noteWritten(before.offset(), nowMs);
-        services.noteDirty(log);
+        services.noteWritten(log);
         if (log.end().position() - snapshotPosition >= SNAPSHOT_INTERVAL_BYTES) {
             writeProducerSnapshot();
         }

@@ -31,6 +31,9 @@ public interface LogCheckpoint {
     /** Marks the log as having data that the next checkpoint must force. */
     void noteDirty(PartitionLog log);
 
+    /** Notes the end of a log after a write that gets no journal entry. */
+    void noteEnd(PartitionLog log);
+
     /** Writes a checkpoint for one log. */
     void checkpoint(PartitionLog log) throws IOException;
 

@@ -79,6 +79,14 @@ public final class LogServices {
         checkpoint.noteDirty(log);
     }
 
+    /** Tells the checkpointer that batches have been written to the log. */
+    void noteWritten(PartitionLog log) {
+        checkpoint.noteDirty(log);
+        if (log.config().durability() == Durability.OS && disk().isDurable()) {
+            checkpoint.noteEnd(log);
+        }
+    }
+
     void checkpoint(PartitionLog log) throws IOException {
         checkpoint.checkpoint(log);
     }

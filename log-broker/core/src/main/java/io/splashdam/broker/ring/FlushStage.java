@@ -90,6 +90,7 @@ final class FlushStage {
             failForce(e);
             return;
         }
+        directory.journal().writtenEnds().write();
         advanceFlushedEnds();
         completeRequests();
     }

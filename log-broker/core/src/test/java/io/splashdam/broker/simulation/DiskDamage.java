@@ -23,11 +23,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects one storage fault into a random file of a data directory. Two faults are left out, because they leave no
- * trace from which a node could learn of them:
+ * Injects one storage fault into a random file of a data directory. These faults are left out:
  *
  * <ul>
- *   <li>The batches of a log with {@code durability=os} above its checkpoint are not touched. Nothing describes them.
+ *   <li>Above the checkpoint of a log with {@code durability=os}, batches are only lost, and only in a cluster. A single
+ *       node cannot get them back, and a power failure can remove the trace of a changed header.
  *   <li>The header of the newest journal entry is only overwritten if its copy survives.
  * </ul>
  */
@@ -43,6 +43,7 @@ public final class DiskDamage {
     private final NavigableMap<String, SimulatedFile> files;
     private final List<CheckpointEntry> checkpoint = new ArrayList<>();
     private final @Nullable Place newestEntry;
+    private boolean mayLoseUnforced;
 
     /** Specifies what happens to a file. */
     public enum Kind {
@@ -86,6 +87,12 @@ public final class DiskDamage {
             checkpoint.addAll(CheckpointFile.read(copyOf(CheckpointFile.PATH)).entries());
         }
         newestEntry = newestEntry(disk);
+    }
+
+    /** Also lets the batches above the checkpoint of a log with {@code durability=os} get lost. */
+    public DiskDamage inCluster() {
+        mayLoseUnforced = true;
+        return this;
     }
 
     /** Reading the real disk would count as its operations. */
@@ -208,7 +215,8 @@ public final class DiskDamage {
                 && newestEntry.path().equals(from.path())
                 && from.position() < newestEntry.position() + ENTRY_HEADER_BYTES
                 && newestEntry.position() < end;
-        return end <= exposedBytes(from.path()) && (!hasNewestHeader || writeBackCopy(all));
+        boolean isOnlyLost = mayLoseUnforced && from.equals(all.get(0));
+        return (isOnlyLost || end <= exposedBytes(from.path())) && (!hasNewestHeader || writeBackCopy(all));
     }
 
     /** Returns false if the newest header has no copy outside these places. */
@@ -229,7 +237,7 @@ public final class DiskDamage {
         int size = path.endsWith(LogFiles.LOG) && random.nextBoolean()
                 ? anyBatch(path)
                 : random.nextInt(files.get(path).size());
-        if (size >= Math.min(files.get(path).size(), exposedBytes(path))) {
+        if (size >= files.get(path).size() || (!mayLoseUnforced && size >= exposedBytes(path))) {
             return List.of();
         }
         files.get(path).cut(size);
@@ -243,7 +251,7 @@ public final class DiskDamage {
     }
 
     private List<Place> remove(String path, String representative) throws IOException {
-        if (exposedBytes(representative) == 0) {
+        if (!mayLoseUnforced && exposedBytes(representative) == 0) {
             return List.of();
         }
         disk.lose(path);

@@ -96,6 +96,11 @@ public final class Checkpointer implements LogCheckpoint {
         }
     }
 
+    @Override
+    public void noteEnd(PartitionLog written) {
+        journal.writtenEnds().note(written);
+    }
+
     /** Sets the listener for checkpoints. There is only one. */
     public void setListener(CheckpointListener newListener) {
         listener = newListener;
@@ -361,6 +366,7 @@ public final class Checkpointer implements LogCheckpoint {
         truncated.flusher().writeBeforeCheckpoint();
         cleanerCheckpoint.onTruncate(truncated, cut.end().offset());
         truncated.flusher().force(truncated.end());
+        journal.writtenEnds().remove(truncated);
         return CheckpointEntry.of(
                 truncated, sequence, cut.startOffset(), truncated.coverage().beforeAtomic(cut.end()));
     }
@@ -414,6 +420,7 @@ public final class Checkpointer implements LogCheckpoint {
     /** Deletes a log by running {@code finish} while no checkpoint is being written. */
     public synchronized void delete(PartitionLog deleted, FileAction fileAction) throws IOException {
         deleted.markDeleted();
+        journal.writtenEnds().remove(deleted);
         entries.remove(CheckpointEntry.Key.of(deleted.id()));
         fileAction.run();
     }

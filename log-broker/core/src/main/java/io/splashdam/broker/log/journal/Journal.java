@@ -46,6 +46,7 @@ public final class Journal implements AutoCloseable {
     private final List<ByteBuffer> gathered = new ArrayList<>();
     private final EntryWriter writer = new EntryWriter();
     private final long[] lastSequenceIn;
+    private final WrittenEnds writtenEnds;
 
     private Continuity continuity = log -> {};
     private JournalListener listener = JournalListener.NONE;
@@ -79,6 +80,7 @@ public final class Journal implements AutoCloseable {
         this.plan = new JournalPlan(config.journalReferenceBytes(), files.fileBytes());
         this.forceExecutor = new ForceExecutor(config.forceThreads());
         this.failure = failure;
+        this.writtenEnds = new WrittenEnds(disk);
         this.origin = new JournalEntry.Origin(journalId, 0);
         this.lastSequenceIn = new long[config.journalFiles()];
     }
@@ -93,6 +95,7 @@ public final class Journal implements AutoCloseable {
     public void start(long sequence, long generation, Continuity restoreContinuity) throws IOException {
         continuity = restoreContinuity;
         origin = new JournalEntry.Origin(origin.journalId(), generation);
+        writtenEnds.start(generation);
         next = sequence + 1;
         lastCommitted = sequence;
         released = sequence;
@@ -101,6 +104,11 @@ public final class Journal implements AutoCloseable {
             lastHeader = new LastHeader(disk);
             files.file(0);
         }
+    }
+
+    /** Returns the record of the batches that have no entries. May be called from any thread. */
+    public WrittenEnds writtenEnds() {
+        return writtenEnds;
     }
 
     /** Sets the listener for written entries. There is only one. */
@@ -442,6 +450,7 @@ public final class Journal implements AutoCloseable {
     @Override
     public void close() throws IOException {
         forceExecutor.close();
+        writtenEnds.close();
         files.close();
         if (lastHeader != null) {
             lastHeader.close();

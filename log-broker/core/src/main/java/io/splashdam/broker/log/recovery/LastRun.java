@@ -11,6 +11,7 @@ import io.splashdam.broker.log.journal.CheckpointEntry;
 import io.splashdam.broker.log.journal.CheckpointFile;
 import io.splashdam.broker.log.journal.JournalEntry;
 import io.splashdam.broker.log.journal.JournalScan;
+import io.splashdam.broker.log.journal.WrittenEnds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ public final class LastRun {
     private final Disk disk;
     private final Map<CheckpointEntry.Key, CheckpointEntry> checkpointed = new HashMap<>();
     private final @Nullable String doubt;
+    private final Map<CheckpointEntry.Key, List<WrittenEnds.End>> writtenEnds;
 
     /**
      * Reads the checkpoint and scans the journal.
@@ -61,10 +63,12 @@ public final class LastRun {
         // New and restored directories have generation 0, and no journal.
         if (checkpoint.isClean() || checkpoint.generation() == 0 || !disk.isDurable()) {
             journal = null;
+            writtenEnds = Map.of();
             doubt = damage == null ? null : damage.getMessage();
         } else {
             var origin = new JournalEntry.Origin(journalId, checkpoint.generation());
             journal = JournalScan.read(disk, origin, checkpoint.covered());
+            writtenEnds = WrittenEnds.read(disk, checkpoint.generation());
             String lostEnd = journal.findLostEnd(config);
             doubt = lostEnd == null ? findIncompleteLastEntry(journal) : lostEnd;
         }
@@ -81,6 +85,10 @@ public final class LastRun {
     /** Notes that the node has told its cluster that it still has all batches that it has written. */
     public void expectUnforcedBatches() {
         isCacheIntact = true;
+    }
+
+    List<WrittenEnds.End> writtenEndsOf(CheckpointEntry.Key key) {
+        return writtenEnds.getOrDefault(key, List.of());
     }
 
     @Nullable

@@ -14,6 +14,7 @@ import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CheckpointEntry;
 import io.splashdam.broker.log.journal.DurabilitySteps;
 import io.splashdam.broker.log.journal.JournalEntry;
+import io.splashdam.broker.log.journal.WrittenEnds;
 import io.splashdam.broker.log.segment.AsideFiles;
 import io.splashdam.broker.log.segment.BatchScanner;
 import io.splashdam.broker.log.segment.Digests;
@@ -24,12 +25,15 @@ import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Restores one log to the state that the checkpoint and the journal describe. Used once, by one thread.
@@ -45,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogRecovery {
     private static final int REWRITE_BYTES = 1 << 20;
+    private static final Logger logger = LoggerFactory.getLogger(LogRecovery.class);
 
     private final TopicIdPartition id;
     private final LogConfig config;
@@ -62,6 +67,10 @@ final class LogRecovery {
     private final long startOffset;
 
     private final BatchView view = new BatchView();
+
+    /** What the previous process has written above the checkpoint, and recovery has not found yet. */
+    private final List<WrittenEnds.End> missingEnds;
+
     private long endOffset;
     private long segmentBase;
     private int position;
@@ -97,6 +106,8 @@ final class LogRecovery {
         }
         checkpoint = known == null ? CheckpointEntry.ofEmpty(id) : known;
         derivedFiles = new DerivedFiles(services, stored, checkpoint, isClean, damage);
+        missingEnds = new ArrayList<>(lastRun.writtenEndsOf(checkpoint.key()));
+        missingEnds.removeIf(each -> each.offset() <= checkpoint.offset());
         startOffset = checkpoint.startOffset();
         endOffset = checkpoint.offset();
         segmentBase = checkpoint.segmentBase();
@@ -120,7 +131,8 @@ final class LogRecovery {
         if (noted.cutOffset() == endOffset && position == 0) {
             Map<Long, Segment> removed = segments.tailMap(endOffset == startOffset ? 0 : endOffset);
             for (Segment each : removed.values()) {
-                each.setAside(Objects.requireNonNullElse(segments.higherKey(each.baseOffset()), AsideFiles.UNKNOWN_END));
+                each.setAside(
+                        Objects.requireNonNullElse(segments.higherKey(each.baseOffset()), AsideFiles.UNKNOWN_END));
             }
             removed.clear();
             new ProducerSnapshots(disk, directory).deleteAfter(segments.isEmpty() ? -1 : endOffset);
@@ -202,6 +214,9 @@ final class LogRecovery {
         digest = Digests.add(digest, batch);
         lastEpoch = batch.leaderEpoch();
         position += batch.sizeBytes();
+        if (!missingEnds.isEmpty()) {
+            missingEnds.remove(new WrittenEnds.End(batch.nextOffset(), segmentBase, position, digest));
+        }
     }
 
     /**
@@ -331,6 +346,9 @@ final class LogRecovery {
         if ((isOs() || services.isReplicated()) && !isClean) {
             keepValid(Long.MAX_VALUE);
         }
+        if (isOs() && !missingEnds.isEmpty()) {
+            reportMissingEnd();
+        }
         truncateSegment(segmentBase, position);
         while (!segments.isEmpty() && segments.lastKey() > segmentBase) {
             Segment beyond = segments.pollLastEntry().getValue();
@@ -342,6 +360,22 @@ final class LogRecovery {
             restartAt(startOffset);
         }
         return build();
+    }
+
+    private void reportMissingEnd() throws IOException {
+        long writtenTo =
+                missingEnds.stream().mapToLong(WrittenEnds.End::offset).max().orElseThrow();
+        String loss =
+                "batches between the offsets " + checkpoint.offset() + " and " + writtenTo + " are missing or damaged";
+        if (isCacheIntact) {
+            damage.addFatal(new CorruptLogException(directory, 0, checkpoint.offset(), loss));
+        } else {
+            logger.warn(
+                    "{}: {}, and the log ends at {}. With durability=os a power failure explains this; otherwise check the disk.",
+                    directory,
+                    loss,
+                    endOffset);
+        }
     }
 
     /**

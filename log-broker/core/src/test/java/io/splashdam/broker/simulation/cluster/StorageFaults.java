@@ -64,7 +64,9 @@ final class StorageFaults {
             // Writes would fail as on a broken disk.
             kinds.remove(DiskDamage.Kind.MISSING_DIRECTORY);
         }
-        DiskDamage.Fault fault = new DiskDamage(machine.disk(), time.random(), cluster.history::mayBeOs).inject(kinds);
+        DiskDamage.Fault fault = new DiskDamage(machine.disk(), time.random(), cluster.history::mayBeOs)
+                .inCluster()
+                .inject(kinds);
         if (fault != null) {
             time.count(fault.kind().name(), "broker " + machine.id + " " + fault.places());
             fault.places().forEach(each -> time.count("damaged " + typeOf(each, fault), each));
@@ -81,8 +83,12 @@ final class StorageFaults {
     private void read() {
         Machine machine = victim;
         SimulatedBroker broker = machine == null ? null : machine.broker();
-        if (broker != null && !broker.partitions.all().isEmpty()) {
-            broker.process.after(0, () -> NoDamagedRecordServed.check(cluster, time.anyOf(broker.partitions.all())));
+        if (broker != null) {
+            broker.process.after(0, () -> {
+                if (!broker.partitions.all().isEmpty()) {
+                    NoDamagedRecordServed.check(cluster, time.anyOf(broker.partitions.all()));
+                }
+            });
         }
     }
 
