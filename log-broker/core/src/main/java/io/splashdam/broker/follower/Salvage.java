@@ -19,8 +19,8 @@ final class Salvage {
     private Salvage() {}
 
     /**
-     * Returns batches that continue the log without a gap, or none. A compacted batch counts as a gap, because it may
-     * lack the tombstone or marker for a record that was copied from the leader. Blocks on the disk.
+     * Returns batches that continue the log, or none. Blocks on the disk. No checksum covers a gap or a new leader
+     * epoch, so only the first batch may have them, and the leader is asked for any later one.
      */
     static ByteBuffer read(Partition follower) throws IOException {
         PartitionLog log = follower.log();
@@ -31,10 +31,8 @@ final class Salvage {
             while (found.size() < MAX_BYTES) {
                 BatchView batch = aside.next(offset);
                 if (batch == null
-                        || batch.baseOffset() != offset
-                        || batch.nextOffset() != offset + batch.count()
-                        || batch.leaderEpoch() < epoch
-                        || batch.leaderEpoch() > follower.leaderEpoch()) {
+                        || !(continues(batch, offset, epoch)
+                                || (found.size() == 0 && mayBegin(follower, batch, aside.gapStart())))) {
                     break;
                 }
                 found.writeBytes(batch.buffer().array());
@@ -43,5 +41,27 @@ final class Salvage {
             }
         }
         return ByteBuffer.wrap(found.toByteArray());
+    }
+
+    private static boolean continues(BatchView batch, long offset, int epoch) {
+        return isWhole(batch, offset) && batch.leaderEpoch() == epoch;
+    }
+
+    private static boolean isWhole(BatchView batch, long offset) {
+        return batch.baseOffset() == offset && batch.nextOffset() == offset + batch.count();
+    }
+
+    /** Compaction must not have removed the tombstone or marker for a record that was copied from the leader. */
+    private static boolean mayBegin(Partition follower, BatchView batch, long gapStart) {
+        PartitionLog log = follower.log();
+        long offset = follower.flushedEnd();
+        boolean isCompacted = log.config().compact()
+                && gapStart <= offset
+                && offset <= batch.baseOffset()
+                && batch.lastOffset() - offset <= Integer.MAX_VALUE
+                && log.deletions().current().expiredTo() <= offset;
+        return (isWhole(batch, offset) || isCompacted)
+                && batch.leaderEpoch() >= log.epochs().latest()
+                && batch.leaderEpoch() <= follower.leaderEpoch();
     }
 }

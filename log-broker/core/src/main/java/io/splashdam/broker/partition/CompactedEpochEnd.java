@@ -1,6 +1,7 @@
 package io.splashdam.broker.partition;
 
 import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.segment.LogSlice;
 import java.io.IOException;
 
@@ -39,9 +40,17 @@ final class CompactedEpochEnd {
     }
 
     private static boolean hasBatch(PartitionLog log, long from, long to) throws IOException {
-        LogSlice slice = log.read(from, 1, to, true);
-        boolean isFound = !slice.isEmpty();
-        slice.release();
-        return isFound;
+        try {
+            LogSlice slice = log.read(from, 1, to, true);
+            boolean isFound = !slice.isEmpty();
+            slice.release();
+            return isFound;
+        } catch (CorruptLogException e) {
+            // The follower may have taken this batch from its own files, and need the next one.
+            if (log.config().compact()) {
+                throw e;
+            }
+            return true;
+        }
     }
 }

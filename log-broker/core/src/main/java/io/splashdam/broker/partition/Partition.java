@@ -9,6 +9,8 @@ import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.OffsetOutOfRangeException;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.WrittenBatches;
+import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.log.segment.TimestampedOffset;
 import io.splashdam.broker.replication.ReplicaLog;
@@ -47,7 +49,7 @@ public final class Partition {
     private final @Nullable Leadership leadership;
     private volatile @Nullable ReplicationThrottle throttle;
     private volatile boolean isInSync;
-    
+
     private volatile boolean wasRead;
     private volatile boolean wasCompared;
     private volatile boolean closed;
@@ -130,8 +132,6 @@ public final class Partition {
     public boolean isInSync() {
         return isInSync;
     }
-
-    
 
     /** Returns the throttle that the replication of this replica counts towards, or null if there is none. */
     public @Nullable ReplicationThrottle throttle() {
@@ -430,7 +430,27 @@ public final class Partition {
      */
     public LogSlice read(long offset, int maxBytes, IsolationLevel isolationLevel, boolean atLeastOneBatch)
             throws IOException {
-        return log.read(offset, maxBytes, readableEnd(isolationLevel), atLeastOneBatch);
+        try {
+            return log.read(offset, maxBytes, readableEnd(isolationLevel), atLeastOneBatch);
+        } catch (CorruptLogException e) {
+            LogSlice found = isolationLevel == IsolationLevel.FOLLOWER && isLastSourceOfRepair()
+                    ? LogReader.findInDamagedBlock(
+                            log.segments().all(),
+                            log.end(),
+                            offset,
+                            log.epochs().at(offset))
+                    : null;
+            if (found == null) {
+                throw e;
+            }
+            return found;
+        }
+    }
+
+    /** Returns whether this leader is in sync alone, while another replica has stepped aside and may lack the same block. */
+    private boolean isLastSourceOfRepair() {
+        PartitionImage state = leadership == null ? null : leadership.state();
+        return state != null && state.isr().size() == 1 && !state.isr().containsAll(state.asideReplicas());
     }
 
     /** Returns the first visible record whose timestamp is at least {@code timestampMs}, or null if there is none. */

@@ -16,6 +16,9 @@ public final class LogReader {
     /** The number of bytes that are read at once when searching for a batch: all headers of a block of default size. */
     private static final int SEEK_BYTES = 4096 + BatchView.HEADER_BYTES;
 
+    /** The search for a batch in a damaged block ends after this many bytes, and ignores larger batches. */
+    private static final int MAX_SEARCH_BYTES = 4 << 20;
+
     private LogReader() {}
 
     /** Returns the index of the segment that contains {@code offset}. */
@@ -89,6 +92,43 @@ public final class LogReader {
                 throw e;
             }
             return readBeforeDamage(segments, end, offset, maxBytes / 8, limit, true);
+        }
+    }
+
+    /**
+     * Searches a block with a damaged header for the batch with this base offset and leader epoch. Only its checksum
+     * confirms it, and no digest. Returns null if there is none.
+     */
+    public static @Nullable LogSlice findInDamagedBlock(Segment[] segments, LogEnd end, long offset, int epoch)
+            throws IOException {
+        Segment segment = segments[segmentOf(segments, offset)];
+        int limit = limitOf(segment, end);
+        long at = segment.indexes().offsets.floorByOffset((int) (offset - segment.baseOffset()));
+        long searchEnd = Math.min(limit, at + MAX_SEARCH_BYTES);
+        BatchScanner scanner = new BatchScanner(segment.file().pin());
+        try {
+            while (at < searchEnd) {
+                BatchView batch = scanner.batch();
+                boolean isSound =
+                        scanner.open(at, Math.min(limit, at + MAX_SEARCH_BYTES)).next()
+                                && batch.baseOffset() >= segment.baseOffset()
+                                && batch.baseOffset() < end.offset()
+                                && scanner.whole().isValid();
+                if (isSound && batch.baseOffset() == offset && batch.leaderEpoch() == epoch) {
+                    return new LogSlice(
+                            segments,
+                            new LogEnd(offset, segment, (int) at, Digests.NONE),
+                            new LogEnd(
+                                    batch.nextOffset(),
+                                    segment,
+                                    (int) scanner.nextPosition(),
+                                    Digests.add(Digests.NONE, batch)));
+                }
+                at = isSound ? scanner.nextPosition() : at + 1;
+            }
+            return null;
+        } finally {
+            segment.file().unpin();
         }
     }
 

@@ -25,6 +25,7 @@ final class SegmentSalvage implements AutoCloseable {
     private int lastEpoch = -1;
     private boolean isSearching;
     private boolean hasSkipped;
+    private long gapStart;
     private @Nullable BatchView current;
 
     /** @param endOffset the offset that follows the file, or -1 */
@@ -77,6 +78,7 @@ final class SegmentSalvage implements AutoCloseable {
             return false;
         }
         correctEpoch(batch, end);
+        gapStart = isSearching ? batch.baseOffset() : expectedOffset;
         current = batch;
         return advance(end, batch.nextOffset());
     }
@@ -128,6 +130,11 @@ final class SegmentSalvage implements AutoCloseable {
     /** Returns whether the last call of {@link #next} has passed bytes that are no sound batch. */
     boolean hasSkipped() {
         return hasSkipped;
+    }
+
+    /** Returns the lowest offset from which only compaction has removed records before the current batch. */
+    long gapStart() {
+        return gapStart;
     }
 
     String path() {

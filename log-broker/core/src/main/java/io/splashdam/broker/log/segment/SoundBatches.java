@@ -21,6 +21,7 @@ public final class SoundBatches implements AutoCloseable {
     private final List<SegmentSalvage> opened = new ArrayList<>();
     private final List<String> finished = new ArrayList<>();
     private boolean hasSkipped;
+    private long gapStart;
 
     /**
      * Prepares to read files.
@@ -46,7 +47,10 @@ public final class SoundBatches implements AutoCloseable {
                 opened.remove(i).close();
                 finished.add(file.path());
             } else {
-                first = first == null || batch.baseOffset() < first.baseOffset() ? batch : first;
+                if (first == null || batch.baseOffset() < first.baseOffset()) {
+                    first = batch;
+                    gapStart = file.gapStart();
+                }
                 i++;
             }
         }
@@ -63,7 +67,11 @@ public final class SoundBatches implements AutoCloseable {
                 .filter(base -> base > baseOf(path))
                 .findFirst()
                 .orElse(endOffset);
-        opened.add(new SegmentSalvage(disk, path, baseOf(path), end));
+        opened.add(new SegmentSalvage(
+                disk,
+                path,
+                baseOf(path),
+                AsideFiles.endOf(path) == AsideFiles.UNKNOWN_END ? end : AsideFiles.endOf(path)));
         return true;
     }
 
@@ -75,6 +83,11 @@ public final class SoundBatches implements AutoCloseable {
     /** Returns whether the last call of {@link #next} has passed bytes that are no sound batch. */
     public boolean hasSkipped() {
         return hasSkipped;
+    }
+
+    /** Returns the lowest offset from which only compaction has removed records before the last batch. */
+    public long gapStart() {
+        return gapStart;
     }
 
     /** Returns the files that have been read to their ends. */

@@ -7,7 +7,10 @@ import io.splashdam.broker.log.LogDamage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tells histories in which replicas step aside or are copied again (ADR 76). */
 class RepairTest {
@@ -53,6 +56,42 @@ class RepairTest {
                     "broker 2 finds its damage", () -> !damageOf(script, 2).isSound());
             assertHeals(script);
         }
+    }
+
+    /** The numbers are bytes of a batch: its records, its base offset, its length, and a field within its checksum. */
+    @ParameterizedTest
+    @CsvSource({"69, 69", "7, 69", "69, 11", "11, 11", "30, 30"})
+    void replicasWithDamageInDifferentBatchesOfOneSegmentRepairEachOther(int firstByte, int secondByte)
+            throws IOException {
+        for (int[] batches : new int[][] {{2, 5}, {4, 3}, {3, 4}, {7, 0}}) {
+            Script script = written(List.of(1, 2), 2, Map.of("internal.segment.bytes", "100000"));
+            script.elect(2);
+            script.commit("later");
+            script.elect(1);
+            script.damage(1, batches[0], firstByte);
+            script.damage(2, batches[1], secondByte);
+            damageOf(script, 1).report(batches[0], "test");
+            script.cluster.await(
+                    "broker 2 finds its damage", () -> !damageOf(script, 2).isSound());
+            script.heal();
+            assertThat(script.keysOn(1)).startsWith(KEYS).isEqualTo(script.keysOn(2));
+        }
+    }
+
+    @Test
+    void compactedReplicasWithDamageAfterGapsRepairEachOther() throws IOException {
+        Script script =
+                new Script(List.of(1, 2), 2, Map.of("cleanup.policy", "compact", "internal.segment.bytes", "1000"));
+        Stream.of(KEYS).forEach(key -> script.commit(key, key, key));
+        script.cluster.time.runFor(3_000);
+        script.damage(1, 11, 69);
+        script.damage(2, 5, 69);
+        damageOf(script, 1).report(5, "test");
+        script.cluster.await(
+                "broker 2 finds its damage", () -> !damageOf(script, 2).isSound());
+        script.heal();
+        assertThat(script.keysOn(1)).contains(KEYS);
+        assertThat(script.keysOn(2)).contains(KEYS);
     }
 
     /** A leader that is closed in any other way than by an image would remain a coordinator. */

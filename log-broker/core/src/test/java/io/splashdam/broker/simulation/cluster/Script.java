@@ -9,6 +9,9 @@ import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.segment.AsideFiles;
+import io.splashdam.broker.log.segment.LogReader;
+import io.splashdam.broker.log.segment.LogSlice;
+import io.splashdam.broker.log.segment.Segment;
 import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchBuilder;
@@ -168,6 +171,17 @@ final class Script {
         String path = replica(broker).log().segments().all()[segment].file().path();
         ByteBuffer bytes = LogFiles.read(disk, path);
         LogFiles.writeAt(disk, path, 0, bytes.put(new BatchView().wrap(bytes, 0).sizeBytes() - 1, (byte) 1), true);
+    }
+
+    /** Inverts a bit in a byte of the batch with this offset, without telling the broker. */
+    void damage(int broker, long offset, int byteOfBatch) throws IOException {
+        PartitionLog log = replica(broker).log();
+        Segment[] segments = log.segments().all();
+        LogSlice batch = log.read(offset, 1, Long.MAX_VALUE, true);
+        String path = segments[LogReader.segmentOf(segments, offset)].file().path();
+        cluster.machine(broker).setDamaged(true);
+        cluster.machine(broker).disk().flip(path, (int) batch.position() + byteOfBatch, 1);
+        batch.release();
     }
 
     List<String> asideFilesOn(int broker) throws IOException {
