@@ -59,6 +59,8 @@ class RepairIT {
             write(splashdam);
             LogDamage damage =
                     splashdam.broker().partitions().all().get(0).log().damage();
+            String bootstrap = splashdam.listen(0);
+            assertThat(CommandRun.of("cluster", "-b", bootstrap).exitCode()).isZero();
             try (var file = new RandomAccessFile(segment().toFile(), "rw")) {
                 file.seek(Files.readString(segment(), ISO_8859_1).indexOf("second"));
                 file.write('S');
@@ -67,6 +69,9 @@ class RepairIT {
             assertThat(read(splashdam, 0)).contains("first").doesNotContain("econd", "third");
             assertThatThrownBy(() -> read(splashdam, 1)).hasMessageContaining("Damage in logs/orders-0/");
             assertThat(repair("").exitCode()).isEqualTo(5);
+            CommandRun cluster = CommandRun.of("cluster", "-b", bootstrap);
+            assertThat(cluster.exitCode()).isEqualTo(1);
+            assertThat(cluster.out()).contains("not healthy", "records of orders-0 cannot be read");
         }
 
         CommandRun shown = repair("");

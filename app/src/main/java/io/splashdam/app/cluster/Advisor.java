@@ -58,6 +58,12 @@ final class Advisor {
                     "start the last in-sync or eligible replicas. If they run, follow the event leader.undecided in their logs."
                             + " If they are lost, `splashdam elect-leaders --election-type unclean --topic NAME` gives up their latest records");
         }
+        if (!cluster.damaged().isEmpty()) {
+            add(
+                    "damaged",
+                    "records of " + Words.examples(cluster.damaged()) + " cannot be read on a broker",
+                    "a cluster copies them from another replica. If there is none, restore a backup, or stop the broker and run `splashdam repair --data DIR`");
+        }
         if (!cluster.underMinInSync().isEmpty()) {
             add(
                     "under-min-isr",

@@ -2,10 +2,13 @@ package io.splashdam.app.cluster;
 
 import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
 import io.splashdam.app.layout.ClusterReader;
+import io.splashdam.broker.cluster.DamagedReplicas;
 import io.splashdam.console.replicas.PartitionState;
 import io.splashdam.console.replicas.ReplicaSizes;
+import io.splashdam.shell.BrokerRequests;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.KafkaFailures;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -18,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
@@ -27,16 +31,22 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.requests.DescribeLogDirsRequest;
+import org.apache.kafka.common.requests.DescribeLogDirsResponse;
 
 /** Reads the state of a cluster through Kafka's admin client. Needs one broker, but no controller. */
 final class ClusterAdmin {
     private static final long WATCH_MS = 2_000;
+    private static final short DESCRIBE_LOG_DIRS_VERSION = 3;
 
     private final Admin admin;
     private final ClusterReader cluster;
+    private final BrokerRequests requests;
     private final int requestTimeoutMs;
 
-    ClusterAdmin(ClusterReader cluster, int requestTimeoutMs) {
+    ClusterAdmin(ClusterReader cluster, BrokerRequests requests, int requestTimeoutMs) {
+        this.requests = requests;
         this.admin = cluster.admin();
         this.cluster = cluster;
         this.requestTimeoutMs = requestTimeoutMs;
@@ -48,10 +58,11 @@ final class ClusterAdmin {
         List<PartitionState> partitions =
                 List.copyOf(cluster.partitions(cluster.topics()).values());
         List<BrokerRow> brokers = brokers(nodes, partitions);
+        List<TopicPartition> damaged = damaged(nodes, brokers);
         // The quorum comes late, because this request blocks its connection while there is no controller.
         Map<String, Integer> minInSync = minInSync(partitions, brokers);
         QuorumStatus quorum = quorum();
-        var basic = new Observation(id, brokers, quorum, partitions, Map.of(), List.of(), minInSync, Set.of());
+        var basic = new Observation(id, brokers, quorum, partitions, Map.of(), List.of(), minInSync, Set.of(), damaged);
         if (quorum.state().equals(QuorumStatus.UNAVAILABLE)) {
             return basic;
         }
@@ -64,9 +75,35 @@ final class ClusterAdmin {
                     cluster.reassignments(),
                     cluster.throttledReplicas(),
                     minInSync,
-                    stalled(basic));
+                    stalled(basic),
+                    damaged);
         } catch (CommandFailure deniedOrTimedOut) {
             return basic;
+        }
+    }
+
+    private List<TopicPartition> damaged(Collection<Node> nodes, List<BrokerRow> brokers) {
+        return nodes.stream()
+                .filter(node -> brokers.stream().anyMatch(row -> row.id() == node.id() && row.online()))
+                .flatMap(this::damagedOn)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns none if the broker does not respond or denies the request. */
+    private Stream<TopicPartition> damagedOn(Node broker) {
+        var request =
+                new DescribeLogDirsRequest(new DescribeLogDirsRequestData().setTopics(null), DESCRIBE_LOG_DIRS_VERSION);
+        try {
+            return ((DescribeLogDirsResponse) requests.send(broker, request))
+                    .data().results().stream()
+                            .flatMap(directory -> directory.topics().stream())
+                            .flatMap(topic -> topic.partitions().stream()
+                                    .filter(each -> each.unknownTaggedFields().stream()
+                                            .anyMatch(field -> field.tag() == DamagedReplicas.TAG))
+                                    .map(each -> new TopicPartition(topic.name(), each.partitionIndex())));
+        } catch (IOException e) {
+            return Stream.empty();
         }
     }
 

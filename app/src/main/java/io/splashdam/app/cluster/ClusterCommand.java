@@ -1,6 +1,7 @@
 package io.splashdam.app.cluster;
 
 import io.splashdam.app.layout.ClusterReader;
+import io.splashdam.shell.BrokerRequests;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
@@ -69,9 +70,10 @@ public final class ClusterCommand implements Callable<Integer> {
 
     private int show() {
         ClusterStatus status;
-        try (Admin admin = connect.admin(timeout.ms(), timeout.requestMs())) {
+        try (Admin admin = connect.admin(timeout.ms(), timeout.requestMs());
+                var requests = new BrokerRequests(connect, timeout.requestMs())) {
             var cluster = new ClusterReader(admin, connect.bootstrap());
-            status = ClusterStatus.of(new ClusterAdmin(cluster, timeout.requestMs()).observe());
+            status = ClusterStatus.of(new ClusterAdmin(cluster, requests, timeout.requestMs()).observe());
         }
         if (output.isJson()) {
             terminal.out().println(Json.line(status));

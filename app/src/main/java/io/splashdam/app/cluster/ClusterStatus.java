@@ -59,6 +59,7 @@ record ClusterStatus(
         List<PartitionState> underReplicated = cluster.underReplicated();
         List<PartitionState> underMinInSync = cluster.underMinInSync();
         addCount(problems, offline.size(), "offline");
+        addCount(problems, cluster.damaged().size(), "damaged");
         addCount(problems, underReplicated.size(), "under-replicated");
         addCount(problems, underMinInSync.size(), "below min.insync.replicas");
         return new ClusterStatus(

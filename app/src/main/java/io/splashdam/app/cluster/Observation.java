@@ -15,6 +15,7 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param minInSync {@code min.insync.replicas} of the topics that lack replicas
  * @param stalled the running brokers that are behind, and made no progress while they were watched
+ * @param damaged the partitions whose logs a running broker knows to be damaged
  */
 record Observation(
         String clusterId,
@@ -24,7 +25,8 @@ record Observation(
         Map<TopicPartition, Reassignment> reassignments,
         List<ThrottledReplicas> throttles,
         Map<String, Integer> minInSync,
-        Set<Integer> stalled) {
+        Set<Integer> stalled,
+        List<TopicPartition> damaged) {
     Set<Integer> online() {
         return brokers.stream().filter(BrokerRow::online).map(BrokerRow::id).collect(Collectors.toSet());
     }

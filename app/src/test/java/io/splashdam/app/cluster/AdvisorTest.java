@@ -91,8 +91,8 @@ class AdvisorTest {
                 .toList();
         var quorum = new QuorumStatus(QuorumStatus.AVAILABLE, 1, 1, 1, members);
         var partition = new PartitionState("t", 0, leader, replicas, isr, List.of());
-        return ClusterStatus.of(
-                new Observation("id", brokers, quorum, List.of(partition), running, throttles, minInSync, stalled));
+        return ClusterStatus.of(new Observation(
+                "id", brokers, quorum, List.of(partition), running, throttles, minInSync, stalled, List.of()));
     }
 
     private static BrokerRow online(int id, long leaders, long bytes) {

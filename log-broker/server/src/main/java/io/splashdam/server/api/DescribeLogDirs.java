@@ -2,11 +2,13 @@ package io.splashdam.server.api;
 
 import io.splashdam.broker.Peers;
 import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.DamagedReplicas;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.console.Site;
 import io.splashdam.broker.console.WebConsole;
+import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.DiskSpace;
 import io.splashdam.broker.partition.Partition;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * counted, because it does not belong to any partition.
  *
  * <p>In a cluster, a tagged field requests the state-change log instead ({@link StateChangePages}). Another one
- * carries the calls between web consoles, and requires CLUSTER_ACTION.
+ * carries the calls between web consoles, and requires CLUSTER_ACTION. A third one marks {@link DamagedReplicas}.
  *
  * <p>Requires DESCRIBE on the cluster.
  */
@@ -138,10 +140,15 @@ record DescribeLogDirs(
     }
 
     private static DescribeLogDirsPartition described(Partition partition) {
-        return new DescribeLogDirsPartition()
+        var described = new DescribeLogDirsPartition()
                 .setPartitionIndex(partition.number())
                 .setPartitionSize(partition.log().sizeBytes())
                 .setOffsetLag(NO_LAG)
                 .setIsFutureKey(false);
+        LogDamage damage = partition.log().damage();
+        if (damage.isDamaged() && !damage.isOutdated()) {
+            TaggedFields.add(described, DamagedReplicas.TAG, new byte[0]);
+        }
+        return described;
     }
 }
