@@ -100,7 +100,7 @@ public final class Budget {
             refusals++;
             return new Shortage(this, owner, amountOf(owner), subject);
         }
-        return isWithin(WARNING, owner, more) ? null : new Shortage(this, owner, amountOf(owner), null);
+        return more <= room(WARNING, owner) ? null : new Shortage(this, owner, amountOf(owner), null);
     }
 
     private boolean fits(Owner owner, long more, Share share) {
@@ -108,12 +108,15 @@ public final class Budget {
             return used + more <= limit;
         }
         boolean isSmall = amountOf(owner) + more <= limit / SMALL_USERS;
-        return isSmall ? used - excess + more <= limit : isWithin(share, owner, more);
+        return more <= (isSmall ? limit - used + excess : room(share, owner));
     }
 
-    private boolean isWithin(Share share, Owner owner, long more) {
-        long held = amountOf(owner) + (owner.isNone() ? 0 : amountOf(Owner.NONE));
-        return held + more <= share.of(limit, used - excess - held);
+    private long room(Share share, Owner owner) {
+        return share.room(limit, used - excess, countedFor(owner), 0);
+    }
+
+    private long countedFor(Owner owner) {
+        return amountOf(owner) + (owner.isNone() ? 0 : amountOf(Owner.NONE));
     }
 
     private long amountOf(Owner owner) {
@@ -122,7 +125,7 @@ public final class Budget {
 
     private synchronized void add(Owner owner, long more) {
         long before = amountOf(owner);
-        long most = GROWTH.of(limit, 0);
+        long most = GROWTH.room(limit, 0, 0, 0);
         excess += Math.max(0, before + more - most) - Math.max(0, before - most);
         used += more;
         addTo(amounts, owner, more);

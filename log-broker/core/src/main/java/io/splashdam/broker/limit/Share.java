@@ -1,6 +1,9 @@
 package io.splashdam.broker.limit;
 
-/** Says how much of a limit one client may hold: a fraction of what the others have left (ADR 81). */
+/**
+ * Defines the rule by which state, memory and connections are divided (ADRs 81 and 82): a client may hold a fraction of
+ * what the others have left, or a small minimum if that is more.
+ */
 public enum Share {
     FIVE_EIGHTHS(10),
     THREE_QUARTERS(12),
@@ -13,8 +16,12 @@ public enum Share {
         this.sixteenths = sixteenths;
     }
 
-    /** Returns the most that a client may hold. */
-    public long of(long limit, long heldByOthers) {
-        return (long) ((limit - heldByOthers) / 16.0 * sixteenths);
+    /**
+     * Returns how much more a client may take. The result is negative if it is above its share.
+     *
+     * @param used what all clients hold together, including {@code held}
+     */
+    public long room(long limit, long used, long held, long minimum) {
+        return Math.max(minimum, (long) ((limit - (used - held)) / 16.0 * sixteenths)) - held;
     }
 }

@@ -114,7 +114,7 @@ final class MemoryBudget {
 
         /** Returns whether {@code bytes} more would leave the client its part for small reservations. */
         boolean hasSpareRoom(long bytes) {
-            return isWithin(Share.SEVEN_EIGHTHS, totalBytes.get(), bytes);
+            return bytes <= Share.SEVEN_EIGHTHS.room(limitBytes, totalBytes.get(), heldBytes.get(), SMALL_BYTES);
         }
 
         /** Returns whether the client holds more than this fraction of the whole limit. */
@@ -168,13 +168,8 @@ final class MemoryBudget {
         }
 
         private boolean fits(long total, int bytes) {
-            return total == 0
-                    || isWithin(bytes <= SMALL_BYTES ? Share.FIFTEEN_SIXTEENTHS : Share.SEVEN_EIGHTHS, total, bytes);
-        }
-
-        private boolean isWithin(Share share, long total, long bytes) {
-            long held = heldBytes.get();
-            return held + bytes <= Math.max(SMALL_BYTES, share.of(limitBytes, total - held));
+            Share share = bytes <= SMALL_BYTES ? Share.FIFTEEN_SIXTEENTHS : Share.SEVEN_EIGHTHS;
+            return total == 0 || bytes <= share.room(limitBytes, total, heldBytes.get(), SMALL_BYTES);
         }
     }
 }

@@ -159,8 +159,8 @@ public final class SharedLimits {
     synchronized @Nullable ClientShare join(String user) {
         Client known = clients.get(user);
         int own = known == null ? 0 : known.connectionCount;
-        long share = Share.SEVEN_EIGHTHS.of(maxLogins(), loginCount - own);
-        return own < Math.max(MIN_CONNECTIONS_PER_USER, share) ? join(user, true) : null;
+        long room = Share.SEVEN_EIGHTHS.room(maxLogins(), loginCount, own, MIN_CONNECTIONS_PER_USER);
+        return room > 0 ? join(user, true) : null;
     }
 
     private ClientShare join(String name, boolean isUser) {
