@@ -9,13 +9,16 @@ import java.io.IOException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Runs the periodic maintenance of all partitions: deletes old segments by retention, rolls segments by time and
  * removes expired producer ids. The work is done on the append thread.
  */
 final class Maintenance {
+    private static final long EARLY_EXPIRY_INTERVAL_MS = 30_000;
 
     private final Partitions partitions;
     private final Ring ring;
@@ -25,6 +28,8 @@ final class Maintenance {
 
     /** The partitions of the last round that still wait for the append thread. */
     private final AtomicInteger unfinished = new AtomicInteger();
+
+    private final AtomicInteger unfinishedExpiries = new AtomicInteger();
 
     Maintenance(
             Partitions partitions,
@@ -41,18 +46,39 @@ final class Maintenance {
 
     void every(long intervalMs, ScheduledExecutorService timer) {
         timer.scheduleWithFixedDelay(this::run, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+                this::expireProducersEarly, EARLY_EXPIRY_INTERVAL_MS, EARLY_EXPIRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     void run() {
         clock.check();
-        if (unfinished.get() > 0) {
+        startRound(unfinished, partition -> true, partition -> maintain(partition, clock.earliestMs()));
+    }
+
+    private void expireProducersEarly() {
+        startRound(
+                unfinishedExpiries,
+                partition -> partition.writer().hasProducers(),
+                partition -> partition
+                        .log()
+                        .appender()
+                        .expireProducersEarly(clock.read().nowMs()));
+    }
+
+    private void startRound(AtomicInteger waiting, Predicate<Partition> isDue, Consumer<Partition> work) {
+        if (waiting.get() > 0) {
             return;
         }
         for (Partition partition : partitions.all()) {
-            unfinished.incrementAndGet();
+            if (!isDue.test(partition)) {
+                continue;
+            }
+            waiting.incrementAndGet();
             AppendTask task = wallMs -> {
-                unfinished.decrementAndGet();
-                maintain(partition, clock.earliestMs());
+                waiting.decrementAndGet();
+                if (!partition.isClosed() && !partition.log().isFailed()) {
+                    work.accept(partition);
+                }
             };
             // A full ring would otherwise reject the same partitions in each round.
             if (!ring.tryRun(task)) {
@@ -62,9 +88,6 @@ final class Maintenance {
     }
 
     private void maintain(Partition partition, long nowMs) {
-        if (partition.isClosed() || partition.log().isFailed()) {
-            return;
-        }
         try {
             // First, because a failure of the retention must not keep producers from expiring.
             partition.writer().expireProducers(nowMs, producerExpirationMs.getAsLong());

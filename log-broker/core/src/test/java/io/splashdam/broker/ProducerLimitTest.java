@@ -103,6 +103,34 @@ class ProducerLimitTest {
     }
 
     @Test
+    void producersThatExpireInAnIdlePartitionAreNotRestoredEither() throws IOException {
+        for (int id = 0; id < 80; id++) {
+            append(batch(id, 0, id / 40), AppendRule.ACKS_ALL, Owner.NONE);
+        }
+        node.partition(A).writer().expireProducers(1, 1);
+        node.partition(A).writer().expireProducers(2, 1);
+        produce(EVE, 80, 0);
+        produce(EVE, 81, 0);
+
+        node.partition(A).log().truncator().truncateTo(81);
+
+        assertThat(node.producers.used()).isEqualTo(1);
+    }
+
+    @Test
+    void followerExpiresProducersEarlyWithoutKnowingTheirUsers() {
+        node.elect(A, 2);
+        for (int id = 0; id < 56; id++) {
+            append(batch(id, 0, 0).putLong(0, id).putInt(12, 1), AppendRule.COPY, Owner.NONE);
+        }
+
+        node.partition(A).log().appender().expireProducersEarly(0);
+        node.partition(A).log().appender().expireProducersEarly(3_600_000);
+
+        assertThat(node.producers.used()).isEqualTo(32);
+    }
+
+    @Test
     void timestampsCannotCreateASegmentForEachBatch() {
         for (long batch = 0; batch < 150; batch++) {
             append(batch(BatchView.NO_PRODUCER_ID, BatchView.NO_SEQUENCE, batch << 40), AppendRule.ACKS_LEADER, EVE);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
+import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.limit.Budget;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -146,6 +147,38 @@ class StateLimitsIT {
         splashdam.client().createTopic("wide", 20, Map.of());
         assertThat(addPartitions(first, "wide", 20)).isEqualTo(Errors.POLICY_VIOLATION);
         assertThat(addPartitions(first, TOPIC, 1)).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void generatedTransactionalIdsExpireEarlyAlsoAfterARestart() {
+        start("transaction.coordinator.ids.max.bytes", "150000");
+        InitProducerIdResponseData first = init(eve, "first");
+
+        for (int checkpoint = 0; checkpoint < 400; checkpoint++) {
+            assertThat(init(eve, "job-0-" + checkpoint).errorCode()).isZero();
+            if (checkpoint == 200) {
+                restart();
+            }
+        }
+
+        assertThat(addPartitions(first, TOPIC, 1)).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void throwawayGroupsExpireEarlyAlsoAfterARestart() {
+        settings.put("offsets.topic.num.partitions", "1");
+        start("group.coordinator.offsets.max.bytes", "400000");
+        assertThat(commit(eve, "billing")).isEqualTo(Errors.NONE);
+
+        for (int run = 0; run < 400; run++) {
+            assertThat(commit(eve, "console-consumer-" + run)).isEqualTo(Errors.NONE);
+            if (run == 200) {
+                restart();
+            }
+        }
+
+        var offsets = broker.groups().fetchOffsets(FetchOffsetsRequest.of("billing", null));
+        assertThat(offsets.toCompletableFuture().join().offsets()).hasSize(1);
     }
 
     @Test

@@ -71,14 +71,18 @@ public final class CoordinatorBatches {
                 ? List.of()
                 : List.of(new RecordHeader(
                         OWNER_HEADER,
-                        ByteBuffer.allocate(Long.BYTES).putLong(owner.id()).array()));
+                        ByteBuffer.allocate(2 * Long.BYTES)
+                                .putLong(owner.id())
+                                .putLong(owner.sinceMs())
+                                .array()));
     }
 
     private static Owner ownerOf(RecordView record) {
         for (RecordHeader header : record.headers()) {
-            byte[] id = header.value();
-            if (header.key().equals(OWNER_HEADER) && id != null && id.length == Long.BYTES) {
-                return Owner.stored(ByteBuffer.wrap(id).getLong());
+            byte[] value = header.value();
+            if (header.key().equals(OWNER_HEADER) && value != null && value.length >= Long.BYTES) {
+                ByteBuffer fields = ByteBuffer.wrap(value);
+                return Owner.stored(fields.getLong(), fields.remaining() < Long.BYTES ? 0 : fields.getLong());
             }
         }
         return Owner.NONE;

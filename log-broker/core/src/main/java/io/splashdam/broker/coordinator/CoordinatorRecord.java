@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 public record CoordinatorRecord(byte[] key, byte @Nullable [] value, Owner owner) {
     /**
      * The maximum number of bytes that a record needs in a batch in addition to its key and value: three lengths, two
-     * deltas, the attributes and the header count. The owner's 15 bytes fit in, because these fields are much shorter in
-     * a batch of a coordinator.
+     * deltas, the attributes and the header count. Of the owner's 23 bytes, 15 fit in, because these fields are much
+     * shorter in a batch of a coordinator.
      */
-    public static final int OVERHEAD_BYTES = 5 + 1 + 10 + 5 + 5 + 5 + 1;
+    public static final int OVERHEAD_BYTES = 5 + 1 + 10 + 5 + 5 + 5 + 1 + 8;
 
     /** Creates a record without an owner. */
     public CoordinatorRecord(byte[] key, byte @Nullable [] value) {

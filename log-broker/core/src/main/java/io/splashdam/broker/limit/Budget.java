@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits one kind of state, so that each user leaves room for the others (ADR 81). It counts what exists and decides
- * what may be added; it never evicts anything.
+ * what may be added. It evicts nothing, but says how much abandoned state should expire early: see {@link #surplus}.
  *
  * <p>A user may take three quarters of what the others have left. State without an owner may be anyone's, so it counts
  * as that of the requesting user. Otherwise each restart and each replica would give a user a new share. A user who
@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Synchronized, because shards and partitions are loaded and unloaded by several threads. A part is locked before its whole.
  */
 public final class Budget {
+    private static final Share EARLY_EXPIRY = Share.HALF;
     private static final Share WARNING = Share.FIVE_EIGHTHS;
     private static final Share NEW_STATE = Share.THREE_QUARTERS;
 
@@ -82,6 +83,18 @@ public final class Budget {
     /** Returns whether existing state of the owner may grow by this amount. Reports a refusal to the listener. */
     public boolean admitGrowth(Owner owner, long more, Object subject) {
         return admit(owner, more, GROWTH, subject);
+    }
+
+    /**
+     * Returns the fraction of the owner's state that is above half of what the others have left, here or in the whole.
+     * So much of it expires early, if it is abandoned (ADR 107). Returns 0 for a small user, whatever the others hold.
+     */
+    public synchronized double surplus(Owner owner) {
+        if (amountOf(owner) <= limit / SMALL_USERS) {
+            return 0;
+        }
+        double own = Math.max(0, -room(EARLY_EXPIRY, owner)) / (double) countedFor(owner);
+        return whole == null ? own : Math.max(own, whole.surplus(owner));
     }
 
     private boolean admit(Owner owner, long more, Share share, Object subject) {
@@ -200,6 +213,15 @@ public final class Budget {
             synchronized (Budget.this) {
                 return own.values().stream().mapToLong(Long::longValue).sum();
             }
+        }
+
+        /** Returns the amount that each owner above its half should release in this ledger. */
+        public Map<Owner, Long> surpluses() {
+            Map<Owner, Long> surpluses = new HashMap<>();
+            synchronized (Budget.this) {
+                own.forEach((owner, amount) -> addTo(surpluses, owner, (long) Math.ceil(amount * surplus(owner))));
+            }
+            return surpluses;
         }
 
         /** Releases everything. Later changes are ignored. */

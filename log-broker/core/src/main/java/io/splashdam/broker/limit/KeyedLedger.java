@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Counts the bytes of named things, such as groups or topics. Each one belongs to the owner who claimed it first, until
@@ -13,12 +14,17 @@ public final class KeyedLedger {
     /** Several maps hold a copy of a name, with up to two bytes for each character. */
     private static final int BYTES_PER_NAME_CHAR = 8;
 
+    private static final int MIN_NEW_KEYS = 8;
+
     private final Budget.Ledger ledger;
     private final int keyBytes;
     private final Map<String, Account> accounts = new HashMap<>();
 
     /** Accounts that may be empty. They keep their owner until the next claim, because a change has several steps. */
     private final List<Account> emptied = new ArrayList<>();
+
+    /** The number of requests for keys without bytes since the last {@link #takeSurpluses}. */
+    private int newKeys;
 
     private static final class Account {
         private final String key;
@@ -40,6 +46,13 @@ public final class KeyedLedger {
         this.keyBytes = keyBytes;
     }
 
+    /** Claims a key for a request at this wall-clock time, which becomes the creation time if the key is new. */
+    public void claim(String key, Owner owner, long wallMs) {
+        boolean isNew = bytesOf(key) == 0;
+        newKeys += isNew ? 1 : 0;
+        claim(key, isNew ? owner.since(wallMs) : owner);
+    }
+
     /** Gives a key to the owner, unless it has another one. Must be called before each request and loaded record. */
     public void claim(String key, Owner owner) {
         forgetEmptied();
@@ -50,9 +63,11 @@ public final class KeyedLedger {
             ledger.add(Owner.NONE, -size(key, account.bytes));
             ledger.add(owner, size(key, account.bytes));
         }
-        // An owner that was read from the log gets its name here.
-        if (account.owner.isNone() || account.owner.equals(owner)) {
+        if (account.owner.isNone()) {
             account.owner = owner;
+        } else if (account.owner.equals(owner) && !account.owner.name().equals(owner.name())) {
+            // An owner that was read from the log gets its name here.
+            account.owner = owner.since(account.owner.sinceMs());
         }
     }
 
@@ -102,6 +117,26 @@ public final class KeyedLedger {
     public long bytesOf(String key) {
         Account account = accounts.get(key);
         return account == null ? 0 : account.bytes;
+    }
+
+    /** Returns the bytes of a key, including its name. */
+    long sizeOf(String key) {
+        return size(key, bytesOf(key));
+    }
+
+    Set<String> keys() {
+        return accounts.keySet();
+    }
+
+    /** Returns whether clients have asked for a sixteenth more keys, which justifies a look at all of them. */
+    boolean hasGrown() {
+        return newKeys > MIN_NEW_KEYS + accounts.size() / 16;
+    }
+
+    /** Returns the bytes that each owner should release here, and resets {@link #hasGrown}. */
+    Map<Owner, Long> takeSurpluses() {
+        newKeys = 0;
+        return ledger.surpluses();
     }
 
     /** Returns the bytes of all keys, including their names. */

@@ -5,6 +5,7 @@ package io.splashdam.broker.limit;
  * what the others have left, or a small minimum if that is more.
  */
 public enum Share {
+    HALF(8),
     FIVE_EIGHTHS(10),
     THREE_QUARTERS(12),
     SEVEN_EIGHTHS(14),

@@ -4,6 +4,7 @@
  * <pre>
  *  request of an Owner ─► Budget.admit ─► state changes ─► Ledger.add ─► Budget: the amount of each owner
  *  log, snapshot, leader ───────────────► state changes ───────┘         (counted, but never refused)
+ *  Budget.surplus ─► AbandonedNames, IdleProducers ─► early expiry
  * </pre>
  *
  * <p>The classes are pure. A budget and its ledgers are thread-safe; a {@code KeyedLedger} belongs to one thread.

@@ -29,7 +29,10 @@ public final class LogAppender {
     /** For this long, written batches are sent from the page cache without being read first (ADR 75). */
     private static final long FRESH_MS = 1_000;
 
-    /** A producer snapshot is also written after this many producers have expired, so that no start loads them again. */
+    /**
+     * A producer snapshot is also written after this many producers, and a sixteenth of all, have expired, so that no start
+     * loads them again.
+     */
     private static final int SNAPSHOT_INTERVAL_EXPIRED = 32;
 
     private static final int MANY_SEGMENTS = 100;
@@ -302,8 +305,20 @@ public final class LogAppender {
     public void expireProducers(long nowMs, long expirationMs) {
         int before = producers.producerCount();
         producers.expire(nowMs, expirationMs);
-        expiredSinceSnapshot += before - producers.producerCount();
-        if (expiredSinceSnapshot >= SNAPSHOT_INTERVAL_EXPIRED && log.end().position() > snapshotPosition) {
+        onProducersExpired(before - producers.producerCount());
+    }
+
+    /** Removes abandoned producers of the users who hold too many. No batches may be staged. */
+    public void expireProducersEarly(long nowMs) {
+        int before = producers.producerCount();
+        producers.expireEarly(nowMs);
+        onProducersExpired(before - producers.producerCount());
+    }
+
+    private void onProducersExpired(int count) {
+        expiredSinceSnapshot += count;
+        if (expiredSinceSnapshot >= Math.max(SNAPSHOT_INTERVAL_EXPIRED, producers.producerCount() / 16)
+                && log.end().offset() > log.segments().all()[0].baseOffset()) {
             writeProducerSnapshot();
         }
     }
@@ -316,7 +331,7 @@ public final class LogAppender {
         snapshotPosition = log.end().position();
         expiredSinceSnapshot = 0;
         try {
-            producerSnapshots.write(producers, log.end().offset(), false);
+            producerSnapshots.write(producers, log.end().offset(), snapshotPosition == 0);
             flusher.markNewNames();
         } catch (IOException e) {
             logger.warn(

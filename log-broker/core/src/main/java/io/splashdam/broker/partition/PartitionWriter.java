@@ -97,6 +97,11 @@ public final class PartitionWriter {
         appender.expireProducers(nowMs, expirationMs);
     }
 
+    /** Returns whether the partition knows any producer. May be called by any thread. */
+    public boolean hasProducers() {
+        return ledger.total() > 0;
+    }
+
     /**
      * Checks whether batches may be appended, and stages them if so.
      *

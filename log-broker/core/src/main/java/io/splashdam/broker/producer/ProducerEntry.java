@@ -15,7 +15,8 @@ final class ProducerEntry {
     static final int RETAINED_BATCHES = 5;
     static final long NO_TRANSACTION = -1L;
     static final int NO_COORDINATOR_EPOCH = -1;
-    private static final int NO_BATCH = -1;
+    static final long JUST_USED = Long.MAX_VALUE;
+    private static final byte NO_BATCH = -1;
     private static final int LONGS_PER_BATCH = 3;
     private static final long[] NO_BATCHES = {};
 
@@ -31,8 +32,11 @@ final class ProducerEntry {
     /** The number of the append group for which a copy of this entry was saved. */
     int savedInGroup;
 
-    private int newest = NO_BATCH;
-    private int batches;
+    /** The monotonic time at which {@link IdleProducers} first saw the last batch. Clients choose the other timestamps. */
+    long idleSinceMs = JUST_USED;
+
+    private byte newest = NO_BATCH;
+    private byte batches;
 
     /**
      * For each batch: its last sequence number and offset delta in one value, its last offset, and its timestamp. Grows
@@ -63,6 +67,10 @@ final class ProducerEntry {
 
     boolean hasTransaction() {
         return transactionFirstOffset != NO_TRANSACTION;
+    }
+
+    boolean hasMarker() {
+        return coordinatorEpoch != NO_COORDINATOR_EPOCH;
     }
 
     int batches() {
@@ -126,8 +134,8 @@ final class ProducerEntry {
     }
 
     void addBatch(int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {
-        newest = (newest + 1) % RETAINED_BATCHES;
-        batches = Math.min(batches + 1, RETAINED_BATCHES);
+        newest = (byte) ((newest + 1) % RETAINED_BATCHES);
+        batches = (byte) Math.min(batches + 1, RETAINED_BATCHES);
         int at = newest * LONGS_PER_BATCH;
         if (at >= values.length) {
             values = Arrays.copyOf(values, (at == 0 ? 1 : RETAINED_BATCHES) * LONGS_PER_BATCH);

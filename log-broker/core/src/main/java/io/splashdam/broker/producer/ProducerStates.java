@@ -239,7 +239,7 @@ public final class ProducerStates {
     /** Returns whether any of the producers has an open transaction or has ended one. */
     public boolean hasTransactionalProducers() {
         boolean[] found = {!openTransactions.isEmpty()};
-        producers.forEach(entry -> found[0] |= entry.coordinatorEpoch != ProducerEntry.NO_COORDINATOR_EPOCH);
+        producers.forEach(entry -> found[0] |= entry.hasMarker());
         return found[0];
     }
 
@@ -250,6 +250,11 @@ public final class ProducerStates {
         if (producers.size() > 0) {
             producers.removeIf(entry -> !entry.hasTransaction() && nowMs - entry.lastTimestampMs >= expirationMs);
         }
+    }
+
+    /** Removes idle producers of the users who hold too many. Must be called regularly, because it measures idle times. */
+    public void expireEarly(long nowMs) {
+        IdleProducers.expireEarly(producers, nowMs);
     }
 
     /** Removes all producers. Called when the log becomes empty, or before the state is rebuilt. */
@@ -305,6 +310,7 @@ public final class ProducerStates {
             producers.put(entry);
         }
         entry.savedInGroup = group;
+        entry.idleSinceMs = ProducerEntry.JUST_USED;
         return entry;
     }
 

@@ -82,10 +82,14 @@ final class ProducerTable {
         if (survivors == size) {
             return;
         }
-        clear();
+        // The survivors stay counted, or other threads would see room that does not exist.
+        slots = survivors == 0 ? EMPTY : new ProducerEntry[Math.max(FIRST_SLOTS, Integer.highestOneBit(survivors) * 4)];
+        size = survivors;
         for (ProducerEntry entry : old) {
-            if (entry != null && !shouldRemove.test(entry)) {
-                put(entry);
+            if (entry != null && shouldRemove.test(entry)) {
+                count(entry, -1);
+            } else if (entry != null) {
+                slots[slotOf(entry.producerId)] = entry;
             }
         }
     }

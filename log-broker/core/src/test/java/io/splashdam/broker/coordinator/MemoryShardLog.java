@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +85,21 @@ public final class MemoryShardLog implements ShardLog {
         }
         first.whenKnown().accept(new AppendOutcome.Failed(error));
         return true;
+    }
+
+    /** Keeps only the last record of each key, and no tombstones. The log must have no transactions. */
+    public void compact() {
+        for (List<ByteBuffer> partition : committed) {
+            Map<ByteBuffer, CoordinatorRecord> last = new LinkedHashMap<>();
+            partition.forEach(batch -> batches.decode(batch, record -> {
+                last.remove(ByteBuffer.wrap(record.key()));
+                if (!record.isTombstone()) {
+                    last.put(ByteBuffer.wrap(record.key()), record);
+                }
+            }));
+            partition.clear();
+            last.values().forEach(record -> partition.add(batches.encode(List.of(record), null, 0)));
+        }
     }
 
     public void isUnreadable(boolean isUnreadableNow) {

@@ -49,7 +49,7 @@ final class HostileState implements AutoCloseable {
         fill(
                 "transactional ids",
                 Errors.POLICY_VIOLATION,
-                id -> init(PREFIX + id).errorCode());
+                id -> init(lastingName(id)).errorCode());
         fill("groups with metadata", Errors.INVALID_COMMIT_OFFSET_SIZE, group -> commit(group, "€".repeat(2_000)));
     }
 
@@ -70,6 +70,11 @@ final class HostileState implements AutoCloseable {
                 return count;
             }
         }
+    }
+
+    /** Returns a name that is in no series, because each word has few values. It never expires early. */
+    private static String lastingName(int number) {
+        return PREFIX + String.join(".", Integer.toString(number).split(""));
     }
 
     private int produce() {
@@ -143,7 +148,8 @@ final class HostileState implements AutoCloseable {
                                 .setPartitionIndex(index)
                                 .setCommittedMetadata(metadata))
                         .toList());
-        var request = new OffsetCommitRequestData().setGroupId(PREFIX + group).setTopics(List.of(offsets));
+        var request =
+                new OffsetCommitRequestData().setGroupId(lastingName(group)).setTopics(List.of(offsets));
         return eve.ask(request, 8, OffsetCommitResponseData.class)
                 .topics()
                 .get(0)

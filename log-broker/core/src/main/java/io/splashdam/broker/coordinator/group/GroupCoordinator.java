@@ -117,13 +117,13 @@ public final class GroupCoordinator implements AutoCloseable {
         return new GroupCoordinator(runtime, partitioner, config, client);
     }
 
-    private GroupShard claimMembers(GroupShard shard, String groupId) {
-        shard.memory().members().claim(groupId, owner);
+    private GroupShard claimMembers(GroupShard shard, String groupId, ClockReading now) {
+        shard.memory().members().claim(groupId, owner, now.wallMs());
         return shard;
     }
 
-    private GroupShard claimOffsets(GroupShard shard, String groupId) {
-        shard.memory().offsets().claim(groupId, owner);
+    private GroupShard claimOffsets(GroupShard shard, String groupId, ClockReading now) {
+        shard.memory().offsets().claim(groupId, owner, now.wallMs());
         return shard;
     }
 
@@ -218,7 +218,7 @@ public final class GroupCoordinator implements AutoCloseable {
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) ->
-                        claimMembers(shard, request.groupId()).join(request, pendingRequest, now),
+                        claimMembers(shard, request.groupId(), now).join(request, pendingRequest, now),
                 error -> JoinResponse.failed(error, request.memberId()));
     }
 
@@ -247,7 +247,7 @@ public final class GroupCoordinator implements AutoCloseable {
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) ->
-                        claimMembers(shard, request.groupId()).sync(request, pendingRequest, now),
+                        claimMembers(shard, request.groupId(), now).sync(request, pendingRequest, now),
                 // The rebalance is lost with the former state, and clients do not expect the loading error here.
                 error -> SyncResponse.failed(
                         error == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS : error));
@@ -275,7 +275,7 @@ public final class GroupCoordinator implements AutoCloseable {
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) ->
-                        claimMembers(shard, request.groupId()).consumerHeartbeat(request, pendingRequest, now),
+                        claimMembers(shard, request.groupId(), now).consumerHeartbeat(request, pendingRequest, now),
                 error -> ConsumerHeartbeatResponse.failed(error, null));
     }
 
@@ -303,7 +303,7 @@ public final class GroupCoordinator implements AutoCloseable {
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) ->
-                        claimMembers(shard, request.groupId()).streamsHeartbeat(request, pendingRequest, now),
+                        claimMembers(shard, request.groupId(), now).streamsHeartbeat(request, pendingRequest, now),
                 error -> StreamsHeartbeatResponse.failed(error, null));
     }
 
@@ -344,7 +344,7 @@ public final class GroupCoordinator implements AutoCloseable {
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) ->
-                        claimOffsets(shard, request.groupId()).commit(request, pendingRequest, now),
+                        claimOffsets(shard, request.groupId(), now).commit(request, pendingRequest, now),
                 error -> CommitResponse.failed(error, count));
     }
 
@@ -365,7 +365,7 @@ public final class GroupCoordinator implements AutoCloseable {
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) -> isStillOpen.getAsBoolean()
-                        ? claimOffsets(shard, request.groupId())
+                        ? claimOffsets(shard, request.groupId(), now)
                                 .commitInTransaction(request, transaction, pendingRequest, now)
                         : Decision.respond(
                                 pendingRequest, CommitResponse.failed(ErrorCode.CONCURRENT_TRANSACTIONS, count)),
@@ -388,7 +388,7 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> claimOffsets(shard, request.groupId())
+                (shard, pendingRequest, now) -> claimOffsets(shard, request.groupId(), now)
                         .commitInTransaction(request, atomic, pendingRequest, now),
                 error -> CommitResponse.failed(error, count));
     }

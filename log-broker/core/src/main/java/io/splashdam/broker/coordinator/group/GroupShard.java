@@ -17,7 +17,6 @@ import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroupState;
 import io.splashdam.broker.coordinator.group.classic.ClassicRebalance;
 import io.splashdam.broker.coordinator.group.classic.ConsumerSubscription;
-import io.splashdam.broker.coordinator.group.classic.GroupMetadataRecords;
 import io.splashdam.broker.coordinator.group.classic.HeartbeatRequest;
 import io.splashdam.broker.coordinator.group.classic.JoinRequest;
 import io.splashdam.broker.coordinator.group.classic.JoinResponse;
@@ -96,7 +95,7 @@ public final class GroupShard implements CoordinatorShard {
         this.classics = new ClassicGroups(config, maxDecisionBytes, store, classicRebalance, random, memory.members());
         Map<String, ClassicGroup> groups = classics.byId();
         this.offsetCommitter = new OffsetCommitter(config, maxDecisionBytes, classicRebalance, store, memory.offsets());
-        this.expiry = new OffsetExpiry(config, listener);
+        this.expiry = new OffsetExpiry(config, listener, groups, store, memory);
         this.consumers = new ConsumerGroups(
                 config, maxDecisionBytes, store, groups, classicRebalance, random, listener, images, memory.members());
         this.streams = new StreamsGroups(
@@ -351,16 +350,7 @@ public final class GroupShard implements CoordinatorShard {
             return Decision.respond(pendingRequest, ErrorCode.NON_EMPTY_GROUP);
         }
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
-        store.offsets(groupId)
-                .forEach((topic, partitions) -> partitions
-                        .keySet()
-                        .forEach(partition ->
-                                decisionBuilder.append(OffsetCommitRecords.tombstone(groupId, topic, partition))));
-        if (other != null) {
-            other.tombstones().forEach(decisionBuilder::append);
-        } else if (store.group(groupId) != null) {
-            decisionBuilder.append(GroupMetadataRecords.tombstone(groupId));
-        }
+        expiry.delete(groupId, decisionBuilder);
         decisionBuilder.respond(pendingRequest, ErrorCode.NONE);
         return decisionBuilder.decision();
     }
@@ -398,7 +388,8 @@ public final class GroupShard implements CoordinatorShard {
     @Override
     public long nextDeadlineMs() {
         long nextMs = Math.min(classics.wakeUps().nextMs(), expiry.nextCheckMs());
-        return Math.min(nextMs, Math.min(consumers.nextDeadlineMs(), streams.nextDeadlineMs()));
+        nextMs = Math.min(nextMs, Math.min(consumers.nextDeadlineMs(), streams.nextDeadlineMs()));
+        return expiry.isEarlyExpiryDue() ? Long.MIN_VALUE : nextMs;
     }
 
     @Override
@@ -406,11 +397,15 @@ public final class GroupShard implements CoordinatorShard {
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         memory.members().forgetEmptied();
         memory.offsets().forgetEmptied();
+        if (expiry.expireEarly(decisionBuilder)) {
+            // The other timers must see the deletions, and stay due.
+            return decisionBuilder.decision();
+        }
         classics.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         consumers.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         streams.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         if (expiry.nextCheckMs() <= now.nowMs()) {
-            expiry.check(classics.byId(), store, decisionBuilder);
+            expiry.check(decisionBuilder);
         }
         return decisionBuilder.decision();
     }

@@ -11,7 +11,7 @@ public interface TransactionListener {
      */
     default void onTimedOut(String transactionalId, long producerId, int timeoutMs) {}
 
-    /** Called when an id is removed because it was not used for {@code transactional.id.expiration.ms}. */
+    /** Called when an id is removed after {@code transactional.id.expiration.ms}, or earlier if it is abandoned. */
     default void onExpired(String transactionalId) {}
 
     /**

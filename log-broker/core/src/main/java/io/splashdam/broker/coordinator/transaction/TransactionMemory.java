@@ -2,10 +2,13 @@ package io.splashdam.broker.coordinator.transaction;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.coordinator.CoordinatorRecord;
+import io.splashdam.broker.limit.AbandonedNames;
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.limit.Owner;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the memory of the transactional ids of one shard. Owned by its {@link TransactionShard}. */
@@ -23,6 +26,14 @@ final class TransactionMemory {
 
     void claim(String transactionalId, Owner owner) {
         ledger.claim(transactionalId, owner);
+    }
+
+    void claim(String transactionalId, Owner owner, long wallMs) {
+        ledger.claim(transactionalId, owner, wallMs);
+    }
+
+    AbandonedNames abandoned(int successors, ToLongFunction<String> lastUseMs) {
+        return new AbandonedNames(List.of(ledger), successors, lastUseMs);
     }
 
     Owner ownerOf(CoordinatorRecord record) {

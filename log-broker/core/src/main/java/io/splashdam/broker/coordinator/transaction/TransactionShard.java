@@ -12,6 +12,7 @@ import io.splashdam.broker.coordinator.Effect;
 import io.splashdam.broker.coordinator.PendingRequest;
 import io.splashdam.broker.coordinator.WakeUps;
 import io.splashdam.broker.coordinator.transaction.TransactionEntry.Waiter;
+import io.splashdam.broker.limit.AbandonedNames;
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.Owner;
 import java.util.ArrayDeque;
@@ -45,6 +46,9 @@ final class TransactionShard implements CoordinatorShard {
     /** The maximum number of entries that one timer call handles, so that requests are not delayed. */
     private static final int MAX_ENTRIES_PER_STEP = 256;
 
+    /** The last ids of a series never expire early, because a job that restarts repeats its last commits. */
+    private static final int SUCCESSORS = 16;
+
     private final TransactionConfig config;
     private final int maxDecisionBytes;
     private final TransactionListener listener;
@@ -54,6 +58,7 @@ final class TransactionShard implements CoordinatorShard {
     private final Map<String, TransactionEntry> entries = new HashMap<>();
     private final WakeUps wakeUps = new WakeUps();
     private final TransactionMemory memory;
+    private final AbandonedNames abandoned;
     private final ArrayDeque<String> toExpire = new ArrayDeque<>();
     private long nextExpiryMs = Long.MAX_VALUE;
 
@@ -71,6 +76,7 @@ final class TransactionShard implements CoordinatorShard {
             Map<String, EmbeddedProducer> embedded,
             Budget budget) {
         this.memory = new TransactionMemory(budget);
+        this.abandoned = memory.abandoned(SUCCESSORS, this::lastUseMs);
         this.config = config;
         this.embedded = embedded;
         this.isVersion2 = isVersion2;
@@ -159,7 +165,7 @@ final class TransactionShard implements CoordinatorShard {
             PendingRequest<ProducerIdResponse> pendingRequest,
             ClockReading now) {
         TransactionEntry entry = entries.get(request.transactionalId());
-        memory.claim(request.transactionalId(), request.owner());
+        memory.claim(request.transactionalId(), request.owner(), now.wallMs());
         if (entry == null && !memory.admitId(request.transactionalId())) {
             return Decision.respond(pendingRequest, ProducerIdResponse.failed(ErrorCode.POLICY_VIOLATION));
         }
@@ -202,7 +208,8 @@ final class TransactionShard implements CoordinatorShard {
             ClockReading now) {
         TransactionEntry entry = entries.get(request.transactionalId());
         if (entry == null) {
-            return Decision.respond(pendingRequest, ProducerIdResponse.failed(ErrorCode.INVALID_PRODUCER_ID_MAPPING));
+            ErrorCode error = isSuperseded(request) ? ErrorCode.PRODUCER_FENCED : ErrorCode.INVALID_PRODUCER_ID_MAPPING;
+            return Decision.respond(pendingRequest, ProducerIdResponse.failed(error));
         }
         EndTransaction.Result result = EndTransaction.decide(entry.stored, request, newProducerId, now.wallMs());
         Transaction prepared = result.prepared();
@@ -223,6 +230,21 @@ final class TransactionShard implements CoordinatorShard {
         // producer id.
         Transaction after = prepared.completed(now.wallMs());
         return step(request.transactionalId(), prepared, pendingRequest, ProducerIdResponse.of(after));
+    }
+
+    /**
+     * Returns whether an unknown id may have expired early, because it has successors. Flink repeats the commits of an
+     * old savepoint. It continues if they are fenced, but cannot start after INVALID_PRODUCER_ID_MAPPING.
+     */
+    private boolean isSuperseded(EndTransactionRequest request) {
+        String[] beforeAndAfterDigit = request.transactionalId().split("[0-9]", 2);
+        return request.isCommit()
+                && beforeAndAfterDigit.length == 2
+                && entries.keySet().stream()
+                                .filter(id -> id.startsWith(beforeAndAfterDigit[0]))
+                                .limit(SUCCESSORS)
+                                .count()
+                        == SUCCESSORS;
     }
 
     private void notifyRejected(EndTransactionRequest request, ErrorCode error, Transaction known) {
@@ -424,7 +446,7 @@ final class TransactionShard implements CoordinatorShard {
 
     @Override
     public long nextDeadlineMs() {
-        return Math.min(wakeUps.nextMs(), nextExpiryMs);
+        return abandoned.isDue() ? Long.MIN_VALUE : Math.min(wakeUps.nextMs(), nextExpiryMs);
     }
 
     @Override
@@ -450,6 +472,8 @@ final class TransactionShard implements CoordinatorShard {
         }
         if (nextExpiryMs <= now.nowMs()) {
             expire(now, records);
+        } else if (abandoned.isDue()) {
+            abandoned.expire(() -> records.size() < MAX_ENTRIES_PER_STEP, id -> remove(id, records));
         }
         return new Decision(records, completions, effects, null);
     }
@@ -482,13 +506,24 @@ final class TransactionShard implements CoordinatorShard {
                     && entry.stored.state().isIdle()
                     && !isEmbedded(entry)
                     && now.nowMs() - entry.updatedAtMs >= config.idExpirationMs()) {
-                listener.onExpired(entry.transactionalId);
-                records.add(TransactionRecords.tombstone(entry.transactionalId));
+                remove(entry.transactionalId, records);
             }
         }
         if (toExpire.isEmpty()) {
             nextExpiryMs = now.nowMs() + config.expirationCheckIntervalMs();
         }
+    }
+
+    private void remove(String transactionalId, List<CoordinatorRecord> records) {
+        listener.onExpired(transactionalId);
+        records.add(TransactionRecords.tombstone(transactionalId));
+    }
+
+    private long lastUseMs(String transactionalId) {
+        TransactionEntry entry = entries.get(transactionalId);
+        return entry != null && entry.stored.state().isIdle() && !isEmbedded(entry)
+                ? entry.stored.updateMs()
+                : AbandonedNames.IN_USE;
     }
 
     /** Returns whether an embedded producer owns the id and may start a transaction at any time. */

@@ -4,18 +4,22 @@ import io.splashdam.broker.config.GroupConfig;
 import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.DecisionBuilder;
 import io.splashdam.broker.coordinator.GroupListener;
+import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
 import io.splashdam.broker.coordinator.group.classic.GroupMetadataRecords;
 import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
 import io.splashdam.broker.coordinator.group.offset.GroupStore.StoredOffset;
+import io.splashdam.broker.limit.AbandonedNames;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
  * Deletes expired offsets, as defined by {@link OffsetRetention}, and empty groups without offsets. A check of all
- * groups starts every {@code offsets.retention.check.interval.ms}. It is divided into several steps.
+ * groups starts every {@code offsets.retention.check.interval.ms}. It is divided into several steps. Groups that are
+ * {@link AbandonedNames} expire early.
  *
  * <p>Owned by its {@code GroupShard}.
  */
@@ -28,6 +32,12 @@ public final class OffsetExpiry {
      */
     private static final int MAX_TOMBSTONES_PER_STEP = 1_024;
 
+    /** The last groups of a series never expire early. */
+    private static final int SUCCESSORS = 100;
+
+    private final Map<String, ClassicGroup> groups;
+    private final GroupStore store;
+    private final AbandonedNames abandoned;
     private final GroupConfig config;
     private final OffsetRetention retention;
     private final GroupListener listener;
@@ -35,7 +45,15 @@ public final class OffsetExpiry {
     private long nextCheckMs = Long.MAX_VALUE;
 
     /** Creates the expiration check for one shard. {@link #start} schedules it. */
-    public OffsetExpiry(GroupConfig config, GroupListener listener) {
+    public OffsetExpiry(
+            GroupConfig config,
+            GroupListener listener,
+            Map<String, ClassicGroup> groups,
+            GroupStore store,
+            GroupMemory memory) {
+        this.groups = groups;
+        this.store = store;
+        this.abandoned = new AbandonedNames(List.of(memory.members(), memory.offsets()), SUCCESSORS, this::lastUseMs);
         this.config = config;
         this.retention = new OffsetRetention(config);
         this.listener = listener;
@@ -51,11 +69,61 @@ public final class OffsetExpiry {
         return nextCheckMs;
     }
 
+    /** Returns whether {@link #expireEarly} must be called. */
+    public boolean isEarlyExpiryDue() {
+        return abandoned.isDue();
+    }
+
+    /** Deletes a limited number of abandoned groups. Returns whether the decision has records. */
+    public boolean expireEarly(DecisionBuilder decisionBuilder) {
+        abandoned.expire(() -> decisionBuilder.recordCount() < MAX_TOMBSTONES_PER_STEP, groupId -> {
+            int offsets = delete(groupId, decisionBuilder);
+            if (offsets > 0) {
+                listener.onOffsetsExpired(groupId, offsets);
+            }
+        });
+        return decisionBuilder.recordCount() > 0;
+    }
+
+    /** Adds the tombstones for a group without members and for its offsets. Returns the number of the offsets. */
+    public int delete(String groupId, DecisionBuilder decisionBuilder) {
+        int before = decisionBuilder.recordCount();
+        store.offsets(groupId)
+                .forEach((topic, partitions) -> partitions
+                        .keySet()
+                        .forEach(partition ->
+                                decisionBuilder.append(OffsetCommitRecords.tombstone(groupId, topic, partition))));
+        int offsets = decisionBuilder.recordCount() - before;
+        EpochGroup other = store.epochGroup(groupId);
+        if (other != null) {
+            other.tombstones().forEach(decisionBuilder::append);
+        } else if (store.group(groupId) != null) {
+            decisionBuilder.append(GroupMetadataRecords.tombstone(groupId));
+        }
+        return offsets;
+    }
+
+    private long lastUseMs(String groupId) {
+        EpochGroup other = store.epochGroup(groupId);
+        ClassicGroup group = groups.get(groupId);
+        if (other != null && !other.isEmpty() || group != null && !group.isUnused() || store.hasPending(groupId)) {
+            return AbandonedNames.IN_USE;
+        }
+        GroupStore.Stored stored = store.group(groupId);
+        long lastMs = stored == null ? 0 : stored.group().stateTimestampMs();
+        for (Map<Integer, StoredOffset> partitions : store.offsets(groupId).values()) {
+            for (StoredOffset each : partitions.values()) {
+                lastMs = Math.max(lastMs, each.offset().commitTimestampMs());
+            }
+        }
+        return lastMs;
+    }
+
     /**
      * Checks a limited number of groups and adds tombstones for what has expired. The next call continues with the
      * remaining groups.
      */
-    public void check(Map<String, ClassicGroup> groups, GroupStore store, DecisionBuilder decisionBuilder) {
+    public void check(DecisionBuilder decisionBuilder) {
         if (toCheck.isEmpty()) {
             toCheck.addAll(groups.keySet());
             store.consumerGroups().forEach(group -> toCheck.add(group.groupId()));
@@ -67,9 +135,9 @@ public final class OffsetExpiry {
             EpochGroup consumers = store.epochGroup(groupId);
             ClassicGroup group = groups.get(groupId);
             if (consumers != null) {
-                check(consumers, store, decisionBuilder);
+                check(consumers, decisionBuilder);
             } else if (group != null) {
-                check(group, store, decisionBuilder);
+                check(group, decisionBuilder);
             }
         }
         if (toCheck.isEmpty()) {
@@ -77,12 +145,11 @@ public final class OffsetExpiry {
         }
     }
 
-    private void check(ClassicGroup group, GroupStore store, DecisionBuilder decisionBuilder) {
+    private void check(ClassicGroup group, DecisionBuilder decisionBuilder) {
         Predicate<String> isKept = OffsetRetention.keptTopics(group);
         String groupId = group.groupId();
         int kept = expire(
                 groupId,
-                store,
                 decisionBuilder,
                 (topic, offset) ->
                         !isKept.test(topic) && retention.isExpired(group, store, offset, decisionBuilder.now()));
@@ -91,11 +158,10 @@ public final class OffsetExpiry {
         }
     }
 
-    private void check(EpochGroup group, GroupStore store, DecisionBuilder decisionBuilder) {
+    private void check(EpochGroup group, DecisionBuilder decisionBuilder) {
         String groupId = group.groupId();
         int kept = expire(
                 groupId,
-                store,
                 decisionBuilder,
                 (topic, offset) -> retention.isExpired(group, topic, offset, decisionBuilder.now()));
         if (kept == 0 && group.isEmpty()) {
@@ -106,11 +172,7 @@ public final class OffsetExpiry {
     /**
      * Deletes the expired offsets of a group. Returns the number of remaining offsets; pending offsets count as one.
      */
-    private int expire(
-            String groupId,
-            GroupStore store,
-            DecisionBuilder decisionBuilder,
-            BiPredicate<String, StoredOffset> isExpired) {
+    private int expire(String groupId, DecisionBuilder decisionBuilder, BiPredicate<String, StoredOffset> isExpired) {
         int before = decisionBuilder.recordCount();
         int[] kept = {store.hasPending(groupId) ? 1 : 0};
         store.offsets(groupId)
