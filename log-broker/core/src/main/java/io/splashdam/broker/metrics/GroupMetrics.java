@@ -15,6 +15,7 @@ import io.splashdam.broker.observe.MetricPage.Family;
 import io.splashdam.broker.observe.MetricSource;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -102,7 +103,11 @@ public final class GroupMetrics implements GroupListener, MetricSource {
         Family lag = page.gauge(
                 "kafka_consumergroup_lag", "Records between a group's committed offset and the high watermark.");
         Family offset = page.gauge("kafka_consumergroup_current_offset", "The offset that a group has committed.");
-        for (ListedGroup group : groups) {
+        // Throwaway groups must not take the lines and the time of those with members.
+        List<ListedGroup> activeFirst = groups.stream()
+                .sorted(Comparator.comparing(group -> group.state().equals("Empty")))
+                .toList();
+        for (ListedGroup group : activeFirst) {
             FetchOffsetsResponse offsets =
                     await(monitored.groups().fetchOffsets(FetchOffsetsRequest.of(group.groupId(), null)), deadlineNs);
             if (offsets != null) {

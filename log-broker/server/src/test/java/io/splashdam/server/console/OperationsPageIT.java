@@ -22,7 +22,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -57,6 +59,34 @@ class OperationsPageIT {
     @AfterEach
     void close() {
         splashdam.close();
+    }
+
+    @Test
+    void emptyGroupsDoNotDisplaceTheLagOfActiveOnes() throws Exception {
+        splashdam.close();
+        splashdam = Splashdam.open(
+                directory,
+                Map.of("console.listener", "127.0.0.1:0", "journal.bytes", "1mb", "metrics.max.series", "100"));
+        bootstrap = splashdam.listen(0);
+        produce("lines", 1);
+        var offsets = Map.of(new TopicPartition("lines", 0), new OffsetAndMetadata(0));
+        try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
+                KafkaConsumer<String, String> consumer = consumer(Map.of())) {
+            for (int run = 0; run < 60; run++) {
+                admin.alterConsumerGroupOffsets("anonymous-" + run, offsets)
+                        .all()
+                        .get();
+            }
+            consumer.subscribe(List.of("lines"));
+            while (consumer.assignment().isEmpty()) {
+                consumer.poll(Duration.ofMillis(20));
+            }
+            consumer.commitSync(offsets);
+
+            assertThat(scrape())
+                    .containsEntry(
+                            "kafka_consumergroup_lag{consumergroup=\"readers\",topic=\"lines\",partition=\"0\"}", 1.0);
+        }
     }
 
     @Test
