@@ -512,6 +512,7 @@
         <module>tests/frameworks/avro</module>
         <module>tests/frameworks/boot3</module>
         <module>tests/frameworks/cloud-stream</module>
+        <module>tests/frameworks/flink</module>
         <module>tests/frameworks/quarkus</module>
       </modules>
     </profile>
