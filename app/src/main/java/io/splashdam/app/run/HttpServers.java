@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /** Holds the HTTP servers of a run: that of {@code --http}, and the console unless an embedded broker serves it. */
 final class HttpServers implements AutoCloseable {
-    static final String LOGIN_REQUIRED = "state.server.login.required";
+    /** The settings that also apply to a pipeline without applications. */
+    static final List<String> SETTINGS = List.of("state.server.login.required", "state.server.host.names");
 
     private static final Logger log = LoggerFactory.getLogger(HttpServers.class);
 
@@ -26,10 +27,7 @@ final class HttpServers implements AutoCloseable {
     void open(PipelineDefinition definition, Pipeline pipeline, LogClient logClient) {
         PipelineSettings settings = definition.settings();
         List<PipelineApplication> applications = definition.parts().applications();
-        StreamsConfig first = applications.isEmpty()
-                ? StreamsConfig.of(definition.id())
-                        .with(LOGIN_REQUIRED, settings.shared().getOrDefault(LOGIN_REQUIRED, "true"))
-                : applications.get(0).config();
+        StreamsConfig first = applications.isEmpty() ? withoutApplications(definition) : applications.get(0).config();
         StreamsConfig config = applications.size() > 1 ? first.with("application.id", definition.id()) : first;
         LogClient connection =
                 logClient.withSettings(applications.isEmpty() ? definition.clientSettings() : first.originals());
@@ -43,6 +41,15 @@ final class HttpServers implements AutoCloseable {
         if (settings.embedded() == null && at.listen() != null) {
             openConsole(config, connection, at, pipeline);
         }
+    }
+
+    private static StreamsConfig withoutApplications(PipelineDefinition definition) {
+        StreamsConfig config = StreamsConfig.of(definition.id());
+        for (String key : SETTINGS) {
+            String value = definition.settings().shared().get(key);
+            config = value == null ? config : config.with(key, value);
+        }
+        return config;
     }
 
     private void openConsole(StreamsConfig config, LogClient connection, ConsoleConfig at, Pipeline pipeline) {

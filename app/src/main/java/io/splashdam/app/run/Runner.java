@@ -128,7 +128,7 @@ final class Runner {
         if (definition.parts().applications().isEmpty()) {
             definition.settings().shared().keySet().stream()
                     .filter(key -> !key.equals("application.id") && !key.equals("state.dir"))
-                    .filter(key -> !key.equals(HttpServers.LOGIN_REQUIRED))
+                    .filter(key -> !HttpServers.SETTINGS.contains(key))
                     .filter(key -> !definition.clientSettings().containsKey(key))
                     .forEach(key -> log.warn(
                             "{} has no effect without an application; the settings of a connector begin with"

@@ -1,6 +1,7 @@
 package io.splashdam.app.worker;
 
 import io.splashdam.broker.Broker;
+import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
@@ -12,6 +13,7 @@ import io.splashdam.streams.engine.runtime.StartFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -21,8 +23,9 @@ import java.util.function.Supplier;
  * @param client the settings with which Kafka's clients reach it
  * @param name belongs to no other living worker, and if possible to the predecessor of this one
  * @param administrators who may use the REST API
+ * @param hostNames the names of the broker in this process
  */
-public record WorkerPlace(String bootstrap, Map<String, ?> client, String name, HttpUsers administrators) {
+public record WorkerPlace(String bootstrap, Map<String, ?> client, String name, HttpUsers administrators, List<String> hostNames) {
     /**
      * Describes the broker of this process. The worker logs in as the node, or as the administrator of a single broker.
      *
@@ -32,13 +35,14 @@ public record WorkerPlace(String bootstrap, Map<String, ?> client, String name, 
         HttpUsers administrators = broker.httpUsers(
                 user -> user.authorize(AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME));
         String name = "node-" + broker.image().nodeId();
+        List<String> hostNames = HttpGuard.of(broker.config()).hostNames();
         if (broker.controlPlane() != null) {
             return new WorkerPlace(
-                    broker.client().bootstrapServers(), broker.client().clientSettings(), name, administrators);
+                    broker.client().bootstrapServers(), broker.client().clientSettings(), name, administrators, hostNames);
         }
         Path login = data.resolve(SecurityDirectory.NAME).resolve("client.properties");
         return new WorkerPlace(
-                address.get(), Files.exists(login) ? PropertiesFile.read(login, "") : Map.of(), name, administrators);
+                address.get(), Files.exists(login) ? PropertiesFile.read(login, "") : Map.of(), name, administrators, hostNames);
     }
 
     /** Describes a cluster in other processes, which checks the logins of the REST API. */
@@ -50,7 +54,7 @@ public record WorkerPlace(String bootstrap, Map<String, ?> client, String name, 
                     bootstrap,
                     client,
                     settings.nameByAddress(),
-                    settings.requiresLogin() ? ClusterUsers.administrators(login) : HttpUsers.EVERYONE);
+                    settings.requiresLogin() ? ClusterUsers.administrators(login) : HttpUsers.EVERYONE, List.of());
         } catch (StartFailure e) {
             throw CommandFailure.usage(
                     "the passwords of the REST API cannot be checked, because the worker uses neither PLAIN nor SCRAM",

@@ -1,6 +1,7 @@
 package io.splashdam.app.worker;
 
 import io.splashdam.connect.plugin.PluginDefinition;
+import io.splashdam.connect.plugin.PluginWorker;
 import io.splashdam.shell.CommandFailure;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -152,6 +153,7 @@ public record WorkerSettings(Map<String, String> given) {
                 .forEach((key, value) -> Stream.of("", "producer.", "consumer.", "admin.")
                         .forEach(prefix -> all.put(prefix + key, value)));
         all.putAll(given);
+        place.hostNames().forEach(host -> all.merge(PluginWorker.HOST_NAMES, host, (own, more) -> own + "," + more));
         all.put("bootstrap.servers", place.bootstrap());
         all.merge("client.id", place.name(), (own, name) -> own + "-" + name);
         return all;

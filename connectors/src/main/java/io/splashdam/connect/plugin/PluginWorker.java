@@ -10,6 +10,9 @@ import java.util.Map;
  * that of the thread. They may block, and end if the thread is interrupted.
  */
 public interface PluginWorker {
+    /** The setting with further host names of the REST API, separated by commas. */
+    String HOST_NAMES = "rest.host.names";
+
     /**
      * Holds what a worker gets from its process.
      *

@@ -2,6 +2,7 @@ package io.splashdam.worker;
 
 import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.connect.plugin.PluginWorker;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.rest.ConnectRestServer;
@@ -55,11 +58,23 @@ final class GuardedServer extends ConnectRestServer {
                     "everyone could send the requests of workers; remove the setting");
         }
         isLocal = exposed.isEmpty();
-        String loopbackName = isLocal ? URI.create(config.listeners().get(0)).getHost() : null;
         guard = new Guard(
-                new HttpGuard(administrators, "ALTER on the cluster", loopbackName),
+                siteGuard(worker),
+                administrators,
                 List.of(config.allowedOrigins().split(" *, *")));
         additions.add(guard);
+    }
+
+    /** Other workers forward requests to the advertised host. */
+    private HttpGuard siteGuard(DistributedConfig worker) {
+        Stream<String> listeners = Stream.concat(
+                        config.listeners().stream(), Stream.ofNullable(config.adminListeners()).flatMap(List::stream))
+                .map(listener -> listener.replaceFirst(".*://", ""));
+        Stream<String> given = Stream.of(config.advertisedHostName(), worker.originals().get(PluginWorker.HOST_NAMES))
+                .filter(Objects::nonNull)
+                .flatMap(names -> Stream.of(names.toString().strip().split(" *, *")));
+        return new HttpGuard(PluginWorker.HOST_NAMES, List.of())
+                .withHosts(Stream.concat(listeners, given).toList());
     }
 
     /** Jetty would start without a certificate, and fail each handshake. It cannot read the PEM files of a node. */

@@ -2,6 +2,7 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
+import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
@@ -68,7 +69,7 @@ final class BrokerMonitoring {
         this.partitions = partitions;
         this.image = image;
         this.metrics = metricsOf(config, status);
-        this.site = Site.ofBroker(users, metrics, status::health);
+        this.site = Site.ofBroker(HttpGuard.of(config), users, metrics, status::health);
         this.groups = new GroupMetrics(partitions, image, System::nanoTime);
     }
 

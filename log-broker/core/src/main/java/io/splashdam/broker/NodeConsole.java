@@ -2,6 +2,7 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
+import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.Site;
@@ -34,7 +35,7 @@ public final class NodeConsole implements AutoCloseable {
         var security =
                 new BrokerSecurity(authentication, new Authorizer(config.authorizer(), () -> null, audit), audit);
         status = new BrokerStatus(supervisor, waitingFor);
-        Site site = Site.ofBroker(security.monitors(), BrokerMonitoring.metricsOf(config, status), status::health);
+        Site site = Site.ofBroker(HttpGuard.of(config), security.monitors(), BrokerMonitoring.metricsOf(config, status), status::health);
         server = BrokerMonitoring.serve(site, config);
     }
 

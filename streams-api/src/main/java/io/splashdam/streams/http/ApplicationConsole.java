@@ -35,8 +35,9 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
      */
     public static ApplicationConsole start(
             StreamsConfig config, LogClient log, ConsoleConfig console, List<KafkaStreams> apps) {
-        HttpUsers users = AppQueries.readers(new AppSettings(config), log);
-        Site site = Site.withoutBroker(users, "READ on the group " + config.applicationId())
+        var settings = new AppSettings(config);
+        HttpUsers users = AppQueries.readers(settings, log);
+        Site site = Site.withoutBroker(StateServer.guard(settings), users, "READ on the group " + config.applicationId())
                 .asConsole();
         apps.forEach(app -> site.addApplication(new ShownApplication(app.internals())));
         Supplier<SSLEngine> tls = StateServer.requiredTls(users, ConsolePort.address(console));

@@ -1,5 +1,6 @@
 package io.splashdam.streams.http;
 
+import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.broker.console.ConsoleFactory;
@@ -17,6 +18,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -48,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateServer implements AutoCloseable {
     private static final String KEY_STORE = "javax.net.ssl.keyStore";
+    private static final String HOST_NAMES = "state.server.host.names";
     private static final String LOCAL = "127.0.0.1";
 
     private final Site site;
@@ -100,8 +103,8 @@ public final class StateServer implements AutoCloseable {
         HttpUsers users = AppQueries.readers(settings, log);
         Supplier<SSLEngine> engines = tls != null ? engines(tls) : requiredTls(users, at);
         Site site = log.host() instanceof ConsoleHost host
-                ? host.site().withoutComponents()
-                : Site.withoutBroker(users, "READ on the group " + settings.applicationId());
+                ? host.site().withoutComponents(guard(settings))
+                : Site.withoutBroker(guard(settings), users, "READ on the group " + settings.applicationId());
         try {
             return new StateServer(site, site.serve(at, ConsoleConfig.OF_APPLICATIONS, engines), at.getAddress());
         } catch (IOException e) {
@@ -123,6 +126,12 @@ public final class StateServer implements AutoCloseable {
     /** Returns what the server shows, so that connectors can be added. */
     public Site site() {
         return site;
+    }
+
+    /** Other instances redirect clients to {@code application.server}. */
+    static HttpGuard guard(AppSettings settings) {
+        return new HttpGuard(HOST_NAMES, settings.list(HOST_NAMES))
+                .withHosts(List.of(settings.text("application.server")));
     }
 
     /** Returns null if no passwords cross the network. */

@@ -1,20 +1,26 @@
 package io.splashdam.broker.access;
 
+import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.IpLiteral;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether an HTTP request is served: Basic authentication (RFC 7617), and protection from web pages. Thread-safe.
+ * Decides for every HTTP port whether a request is served (ADR 108). A port first calls {@link #checkSite}, which keeps
+ * web pages out, and then {@link #checkLogin}. Thread-safe.
  *
- * @param permission names what the endpoint requires, for messages
- * @param loopbackName the host name under which the endpoint listens on loopback, or null if other machines can reach it
+ * @param setting the setting with which users add host names, for messages
+ * @param hostNames the names of the port, besides IP addresses, localhost and the name of this machine
  */
-public record HttpGuard(
-        HttpUsers users, String permission, @Nullable String loopbackName) {
+public record HttpGuard(String setting, List<String> hostNames) {
     /** The status that requires the header {@code WWW-Authenticate}. */
     public static final int UNAUTHORIZED = 401;
 
@@ -24,25 +30,99 @@ public record HttpGuard(
     private static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE = 503;
     private static final String BASIC = "Basic ";
+    private static final Pattern PORT_AND_BRACKETS = Pattern.compile("^\\[|]?:\\d*$|]$");
+    private static final List<String> PROXY_HEADERS = List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via");
 
     /** Holds the HTTP status and the reason of a refusal. */
     public record Refusal(int status, String message) {}
 
+    /** Looks the names up at their first use, because a name server may take seconds. */
+    private static final class Machine {
+        static final List<String> NAMES = names();
+
+        private static List<String> names() {
+            try {
+                InetAddress own = InetAddress.getLocalHost();
+                return List.of(own.getHostName(), own.getCanonicalHostName());
+            } catch (UnknownHostException e) {
+                return List.of();
+            }
+        }
+    }
+
+    /** Returns the guard of a broker's console, which also knows the hosts of the listeners. */
+    public static HttpGuard of(BrokerConfig config) {
+        return new HttpGuard("console.host.names", config.console().hostNames())
+                .withHosts(config.network().listeners().stream()
+                        .flatMap(each -> Stream.of(each.bind().host(), each.advertised().host()))
+                        .toList());
+    }
+
+    /** Returns a guard that also accepts these hosts. They may have a port. */
+    public HttpGuard withHosts(List<String> hosts) {
+        return new HttpGuard(
+                setting,
+                Stream.concat(hostNames.stream(), hosts.stream())
+                        .map(HttpGuard::nameOf)
+                        .filter(name -> !name.isEmpty())
+                        .toList());
+    }
+
     /**
-     * Returns null if the request may be served. May block for seconds.
+     * Returns null unless the request may come from a page of another web site.
      *
      * @param headers returns the value of a header, or null
+     * @param mayBeLinked true if other sites may link to the resource. They still cannot read it
      */
-    public @Nullable Refusal check(Function<String, @Nullable String> headers, InetAddress peer, boolean isTls) {
+    public @Nullable Refusal checkSite(Function<String, @Nullable String> headers, boolean mayBeLinked) {
         String host = headers.apply("Host");
-        String origin = headers.apply("Origin");
-        if (origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(host)) {
-            return new Refusal(FORBIDDEN, "Requests of other web sites are refused");
-        }
-        if (loopbackName != null && host != null && !isOwnName(host)) {
+        // A web site can let its own name resolve to this machine (DNS rebinding). The browser then sends that name.
+        if (host != null && !isKnown(nameOf(host))) {
             return new Refusal(
-                    FORBIDDEN, "This endpoint is only for its own machine; use localhost or an IP address as its host");
+                    FORBIDDEN,
+                    "This port is not known as '" + nameOf(host) + "'; use its IP address, or add this name to "
+                            + setting);
         }
+        String origin = headers.apply("Origin");
+        boolean isForeign =
+                (origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(host))
+                        || (!mayBeLinked && String.valueOf(headers.apply("Sec-Fetch-Site")).endsWith("-site"));
+        return isForeign ? new Refusal(FORBIDDEN, "Requests of other web sites are refused") : null;
+    }
+
+    private boolean isKnown(String name) {
+        return name.equalsIgnoreCase("localhost")
+                || IpLiteral.parse(name) != null
+                || hostNames.stream().anyMatch(name::equalsIgnoreCase)
+                || Machine.NAMES.stream().anyMatch(name::equalsIgnoreCase);
+    }
+
+    private static String nameOf(String host) {
+        return PORT_AND_BRACKETS.matcher(host).replaceAll("");
+    }
+
+    /** Returns true if a request was sent on this machine to a loopback address, and not through a proxy. */
+    public static boolean isLocal(Function<String, @Nullable String> headers, InetAddress peer) {
+        String name = nameOf(Objects.requireNonNullElse(headers.apply("Host"), "localhost"));
+        InetAddress literal = IpLiteral.parse(name);
+        return peer.isLoopbackAddress()
+                && (literal == null
+                        ? name.equalsIgnoreCase("localhost")
+                        : literal.isLoopbackAddress() || literal.isAnyLocalAddress())
+                && PROXY_HEADERS.stream().allMatch(header -> headers.apply(header) == null);
+    }
+
+    /**
+     * Returns null if the users include the sender, who logs in with Basic authentication (RFC 7617). May block for seconds.
+     *
+     * @param permission names what the users have, for messages
+     */
+    public static @Nullable Refusal checkLogin(
+            HttpUsers users,
+            String permission,
+            Function<String, @Nullable String> headers,
+            InetAddress peer,
+            boolean isTls) {
         if (!users.isSecured()) {
             return null;
         }
@@ -58,14 +138,6 @@ public record HttpGuard(
             case DENIED -> new Refusal(FORBIDDEN, "Not authorized: this requires " + permission);
             case UNAVAILABLE -> new Refusal(UNAVAILABLE, "The login cannot be checked at present; try again");
         };
-    }
-
-    /** A web site can let its own name resolve to 127.0.0.1 (DNS rebinding), but the browser then sends that name. */
-    private boolean isOwnName(String host) {
-        String name = host.replaceFirst(":\\d*$", "").replaceAll("^\\[|]$", "");
-        return name.equalsIgnoreCase("localhost")
-                || name.equalsIgnoreCase(loopbackName)
-                || IpLiteral.parse(name) != null;
     }
 
     /** Returns the login in the header {@code Authorization}, or null. */

@@ -171,8 +171,8 @@ final class BrokerSettings {
             "console.host.names",
             "",
             List.of(),
-            "Further host names under which browsers may open the console, such as that of a proxy. IP addresses, localhost and"
-                    + " the hosts of this broker's listeners are always accepted."));
+            "Further host names under which clients may reach the HTTP ports of this process, such as that of a proxy or container."
+                    + " IP addresses, localhost, the name of this machine and the hosts of this broker's listeners are always accepted."));
     static final Setting CONSOLE_MAX_CONNECTIONS = add(Setting.int32(
             "console.max.connections",
             NONE,

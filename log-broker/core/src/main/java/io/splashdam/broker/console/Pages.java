@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   /health, /ready                 everyone
- *   /, /web/…, /api/…               the web console, if there is one, which checks the access itself
+ *   /, /web/…, /api/…               the web console, if there is one, which checks the login itself
  *   /, /metrics, /applications      the monitors of the site
  *   /applications/NAME/…            the readers of the application
  *   /stores/STORE/…, /topology      the same, if exactly one application has such a page
@@ -25,12 +25,12 @@ public final class Pages {
     private static final List<String> ADDRESSES = List.of("/health", "/ready", "/metrics", "/applications");
 
     private final Site site;
-    private final @Nullable String loopbackName;
+    private final HttpGuard guard;
     private final @Nullable Supplier<SSLEngine> requiredTls;
 
-    Pages(Site site, @Nullable String loopbackName, @Nullable Supplier<SSLEngine> requiredTls) {
+    Pages(Site site, HttpGuard guard, @Nullable Supplier<SSLEngine> requiredTls) {
         this.site = site;
-        this.loopbackName = loopbackName;
+        this.guard = guard;
         this.requiredTls = requiredTls;
     }
 
@@ -42,9 +42,15 @@ public final class Pages {
     /** Returns the response to a request. */
     public Page at(Request request) {
         List<String> path = request.path();
+        HttpGuard.Refusal foreign = guard.checkSite(request.headers(), !request.isApi());
         if (request.isProbe()) {
-            Probes probes = new Probes(site, maySeeDetails(request));
+            // Probes answer everyone. They hide their details from other web sites, and if needed from other machines.
+            boolean isTrusted = request.peer().isLoopbackAddress() || !site.monitors().isSecured();
+            Probes probes = new Probes(site, foreign == null && isTrusted);
             return path.contains("health") ? probes.health() : probes.ready();
+        }
+        if (foreign != null) {
+            return Page.error(foreign.status(), foreign.message() + ".");
         }
         if (requiredTls != null && !request.isTls()) {
             return Page.error(Page.FORBIDDEN, "This page requires https");
@@ -56,31 +62,24 @@ public final class Pages {
         boolean isNamed = path.size() > 1 && path.get(0).equals(APPLICATIONS);
         List<ApplicationPages> owners = isNamed ? named(path.get(1)) : owners(path);
         if (owners.size() != 1) {
-            Page refusal = refusal(request, new HttpGuard(site.monitors(), site.permission(), loopbackName));
+            Page refusal = refusal(request, site.monitors(), site.permission());
             return refusal != null ? refusal : ofSite(request, owners);
         }
         ApplicationPages owner = owners.get(0);
         // A console may have been opened to the network only for probes and metrics.
         boolean isLocalOnly = site.isConsole() && !owner.readers().isSecured();
-        if (isLocalOnly && !request.peer().isLoopbackAddress()) {
+        if (isLocalOnly && !HttpGuard.isLocal(request.headers(), request.peer())) {
             return Page.error(
                     Page.FORBIDDEN,
-                    "Without logins, the console shows applications only on its own machine. Use run --http or StateServer");
+                    "Without logins, the console shows applications only on its own machine, at localhost. Use run --http or StateServer");
         }
-        // A browser on this machine would otherwise pass the stores on to a web site (DNS rebinding).
-        String host = isLocalOnly && loopbackName == null ? "localhost" : loopbackName;
-        Page refusal = refusal(request, new HttpGuard(owner.readers(), "READ on the application's group", host));
+        Page refusal = refusal(request, owner.readers(), "READ on the application's group");
         return refusal != null ? refusal : owner.page(path.subList(isNamed ? 2 : 0, path.size()), request);
     }
 
-    /** Probes check no login. They hide their details from other web sites, and if needed from other machines. */
-    private boolean maySeeDetails(Request request) {
-        return (request.peer().isLoopbackAddress() || !site.monitors().isSecured())
-                && refusal(request, new HttpGuard(HttpUsers.EVERYONE, "", loopbackName)) == null;
-    }
-
-    private static @Nullable Page refusal(Request request, HttpGuard guard) {
-        HttpGuard.Refusal refusal = guard.check(request.headers(), request.peer(), request.isTls());
+    private static @Nullable Page refusal(Request request, HttpUsers users, String permission) {
+        HttpGuard.Refusal refusal =
+                HttpGuard.checkLogin(users, permission, request.headers(), request.peer(), request.isTls());
         return refusal == null ? null : Page.error(refusal.status(), refusal.message());
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.broker.console;
 
+import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.broker.metrics.ProcessMetrics;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds what an HTTP server shows: a broker if the process has one, applications and connectors. Thread-safe. */
 public final class Site {
+    private final HttpGuard guard;
     private final HttpUsers monitors;
     private final String permission;
     private final Metrics metrics;
@@ -32,11 +34,13 @@ public final class Site {
     private volatile @Nullable WebConsole webConsole;
 
     private Site(
+            HttpGuard guard,
             HttpUsers monitors,
             String permission,
             Metrics metrics,
             @Nullable Supplier<Health> broker,
             boolean isConsole) {
+        this.guard = guard;
         this.monitors = monitors;
         this.permission = permission;
         this.metrics = metrics;
@@ -45,20 +49,20 @@ public final class Site {
     }
 
     /** Returns the site of a broker's console. {@code monitors} may read the metrics. */
-    public static Site ofBroker(HttpUsers monitors, Metrics metrics, Supplier<Health> health) {
-        return new Site(monitors, "DESCRIBE on the cluster", metrics, health, true);
+    public static Site ofBroker(HttpGuard guard, HttpUsers monitors, Metrics metrics, Supplier<Health> health) {
+        return new Site(guard, monitors, "DESCRIBE on the cluster", metrics, health, true);
     }
 
     /** Returns a site for a process without a broker. {@code monitors} have the permission to read the metrics. */
-    public static Site withoutBroker(HttpUsers monitors, String permission) {
+    public static Site withoutBroker(HttpGuard guard, HttpUsers monitors, String permission) {
         Metrics metrics = new Metrics(ConsoleConfig.OF_APPLICATIONS.maxSeries());
         metrics.add(new ProcessMetrics());
-        return new Site(monitors, permission, metrics, null, false);
+        return new Site(guard, monitors, permission, metrics, null, false);
     }
 
-    /** Returns a site for another server, with the same broker but without applications and connectors. */
-    public Site withoutComponents() {
-        return new Site(monitors, permission, metrics, broker, false);
+    /** Returns a site for another server, with the same broker and its host names, but without applications and connectors. */
+    public Site withoutComponents(HttpGuard other) {
+        return new Site(other.withHosts(guard.hostNames()), monitors, permission, metrics, broker, false);
     }
 
     /**
@@ -66,7 +70,7 @@ public final class Site {
      * whose caller starts and closes the {@link #webConsole}.
      */
     public Site asConsole() {
-        Site console = new Site(monitors, permission, metrics, broker, true);
+        Site console = new Site(guard, monitors, permission, metrics, broker, true);
         ServiceLoader.load(WebConsole.Factory.class)
                 .findFirst()
                 .ifPresent(factory -> console.setWebConsole(factory.open(console)));
@@ -123,8 +127,8 @@ public final class Site {
                 .orElseThrow(() -> new IOException("Cannot open the console on " + at
                         + ": splashdam-server is not on the class path. Add the dependency"
                         + " io.splashdam:splashdam-server."));
-        String loopbackName = address.getAddress().isLoopbackAddress() ? address.getHostString() : null;
-        return factory.open(address, limits, new Pages(this, loopbackName, requiredTls));
+        HttpGuard ofPort = guard.withHosts(List.of(address.getHostString()));
+        return factory.open(address, limits, new Pages(this, ofPort, requiredTls));
     }
 
     /** Returns the applications in the order of their names. */

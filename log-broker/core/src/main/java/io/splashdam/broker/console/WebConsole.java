@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Serves the screens and the JSON API of the optional module {@code splashdam-console}. Thread-safe. */
 public interface WebConsole extends AutoCloseable {
-    /** Returns the response to a request for which {@link Request#isOfWebConsole} holds. Checks the access. May block. */
+    /** Returns the response to a request for which {@link Request#isOfWebConsole} holds. Checks the login. May block. */
     Page at(Request request);
 
     /** Responds to the console of another node, without blocking. */

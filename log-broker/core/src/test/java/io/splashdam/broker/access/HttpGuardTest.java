@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.config.IpLiteral;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,14 +18,16 @@ class HttpGuardTest {
         "localhost:1,,true",
         "[::1]:1,,true",
         "127.0.0.1:1,http://127.0.0.1:1,true",
+        "Proxy.example:1,https://proxy.example:1,true",
+        "evil.example:1,http://evil.example:1,false",
         "evil.example:1,,false",
         "127.0.0.1.evil.example,,false",
         "localhost:1,http://evil.example,false",
         "localhost:1,null,false"
     })
-    void webPagesCannotReachLoopback(String host, String origin, boolean isServed) {
-        var refusal = new HttpGuard(HttpUsers.EVERYONE, "", "127.0.0.1")
-                .check(name -> name.equals("Host") ? host : origin, LOOPBACK, false);
+    void webPagesAreRefused(String host, String origin, boolean isServed) {
+        var refusal = new HttpGuard("", List.of("proxy.example"))
+                .checkSite(name -> name.equals("Host") ? host : name.equals("Origin") ? origin : null, false);
         assertThat(refusal == null ? 200 : refusal.status()).isEqualTo(isServed ? 200 : 403);
     }
 
@@ -41,12 +44,11 @@ class HttpGuardTest {
                 return login == null ? Verdict.UNKNOWN_USER : Verdict.ALLOWED;
             }
         };
-        var guard = new HttpGuard(anyLogin, "", null);
         Map<String, String> headers = Map.of("Authorization", "Basic YTpi");
-        assertThat(guard.check(headers::get, IpLiteral.parse("10.0.0.1"), false).status())
+        assertThat(HttpGuard.checkLogin(anyLogin, "", headers::get, IpLiteral.parse("10.0.0.1"), false).status())
                 .isEqualTo(403);
-        assertThat(guard.check(headers::get, IpLiteral.parse("10.0.0.1"), true)).isNull();
-        assertThat(guard.check(Map.of("Authorization", "Basic !")::get, LOOPBACK, false)
+        assertThat(HttpGuard.checkLogin(anyLogin, "", headers::get, IpLiteral.parse("10.0.0.1"), true)).isNull();
+        assertThat(HttpGuard.checkLogin(anyLogin, "", Map.of("Authorization", "Basic !")::get, LOOPBACK, false)
                         .status())
                 .isEqualTo(401);
     }
