@@ -51,13 +51,21 @@ record Installer(PrintStream progress) {
         if (!Files.exists(folder)) {
             copy(jars, folder);
             progress.println("a worker finds the plugin at its next start");
-        } else if (!jars.keySet().stream().map(folder::resolve).allMatch(Files::exists)) {
+        } else if (!jars.entrySet().stream().allMatch(jar -> isSame(jar.getValue(), folder.resolve(jar.getKey())))) {
             throw new CommandFailure(
                     ExitCode.CONFLICT,
                     folder + " exists with other jars",
                     "stop the workers that use it, and delete it first");
         }
         return folder;
+    }
+
+    private static boolean isSame(Path jar, Path installed) {
+        try {
+            return Files.mismatch(jar, installed) < 0;
+        } catch (IOException missing) {
+            return false;
+        }
     }
 
     private Map<String, Path> resolve(List<String> coordinates) {
@@ -75,6 +83,11 @@ record Installer(PrintStream progress) {
                     .findFirst()
                     .orElseThrow()
                     .resolve(coordinates, provided, jar -> progress.println("downloading " + jar));
+        } catch (PluginResolver.ChecksumException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    e.getMessage() + ", so nothing was installed",
+                    "try again, or set another mirror in ~/.m2/settings.xml");
         } catch (FileNotFoundException e) {
             throw CommandFailure.notFound(
                     String.valueOf(e.getMessage()),

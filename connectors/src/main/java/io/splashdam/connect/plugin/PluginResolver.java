@@ -16,7 +16,17 @@ public interface PluginResolver {
      * @param excluded the ids of the artifacts to leave out, together with their dependencies
      * @param onDownload receives the name of each jar that is not in the local repository; called on any thread
      * @throws java.io.FileNotFoundException if no repository has one of the artifacts
+     * @throws ChecksumException if the checksum of a file is wrong or missing
      */
     Map<String, Path> resolve(List<String> coordinates, Set<String> excluded, Consumer<String> onDownload)
             throws IOException;
+
+    /** Reports a file that cannot be trusted. The message names it. */
+    final class ChecksumException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        public ChecksumException(String message) {
+            super(message);
+        }
+    }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.connect.jdbc.Postgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,43 @@ class InstallIT extends WithPlugins {
                 .noneMatch(jar -> jar.matches("(jackson|kafka|slf4j|connect-(api|json|runtime))-.*"));
         assertThat(Files.getLastModifiedTime(folder)).isEqualTo(modified);
         assertThat(folder.getParent().toFile().list()).hasSize(1);
+    }
+
+    @Test
+    void aJarWithAWrongOrMissingChecksumIsNotInstalled() throws Exception {
+        Path home = machine.directory;
+        machine.environment.merge("SPLASHDAM_JAVA_OPTS", " -Duser.home=" + home, String::concat);
+        machine.write(
+                ".m2/settings.xml",
+                "<settings><mirrors><mirror><id>own</id><mirrorOf>*</mirrorOf><url>" + home.toUri()
+                        + "remote</url></mirror></mirrors></settings>");
+        String file = "remote/org/plugin/1/plugin-1.";
+        writeChecksum(machine.write(
+                file + "pom",
+                "<project><modelVersion>4.0.0</modelVersion><groupId>org</groupId><artifactId>plugin</artifactId>"
+                        + "<version>1</version></project>"));
+        Path jar = machine.write(file + "jar", "code");
+        String install = "connectors --install org:plugin:1 --plugins new";
+
+        assertThat(machine.start(install).awaitExit(1))
+                .contains("org:plugin:jar:1", "no checksums", "nothing was installed");
+        machine.write(file + "jar.sha1", "0".repeat(40));
+        assertThat(machine.start(install).awaitExit(1))
+                .contains("org:plugin:jar:1", "0".repeat(40), "nothing was installed");
+        assertThat(home.resolve("new")).doesNotExist();
+
+        writeChecksum(jar);
+        machine.start(install).awaitExit(0);
+        assertThat(home.resolve("new/plugin-1/plugin-1.jar")).hasContent("code");
+
+        machine.write(".m2/repository/org/plugin/1/plugin-1.jar", "what Maven has kept despite its checksum");
+        machine.start(install + "er").awaitExit(0);
+        assertThat(home.resolve("newer/plugin-1/plugin-1.jar")).hasContent("code");
+    }
+
+    private static void writeChecksum(Path file) throws Exception {
+        byte[] digest = MessageDigest.getInstance("SHA-1").digest(Files.readAllBytes(file));
+        Files.writeString(Path.of(file + ".sha1"), HexFormat.of().formatHex(digest));
     }
 
     @Test
