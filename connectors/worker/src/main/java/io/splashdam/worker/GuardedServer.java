@@ -10,17 +10,22 @@ import jakarta.ws.rs.core.MediaType;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.rest.ConnectRestServer;
 import org.apache.kafka.connect.runtime.rest.RestClient;
+import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.server.Connector;
 import org.glassfish.jersey.server.ResourceConfig;
+import org.glassfish.jersey.server.ServerRuntime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,8 +33,13 @@ import org.slf4j.LoggerFactory;
 final class GuardedServer extends ConnectRestServer {
     private static final Logger log = LoggerFactory.getLogger(GuardedServer.class);
 
+    /** Logs a stack trace for each client that leaves before its response. Only this reference keeps its filter. */
+    private static final java.util.logging.Logger responses =
+            java.util.logging.Logger.getLogger(ServerRuntime.class.getName() + "$Responder");
+
     private final List<Object> additions = new ArrayList<>();
-    private final Guard guard;
+    private final List<Object> adminAdditions = new ArrayList<>();
+    private final Function<Herder, Guard> guards;
     private final boolean isLocal;
 
     GuardedServer(DistributedConfig worker, HttpUsers administrators) {
@@ -58,19 +68,26 @@ final class GuardedServer extends ConnectRestServer {
                     "everyone could send the requests of workers; remove the setting");
         }
         isLocal = exposed.isEmpty();
-        guard = new Guard(
-                siteGuard(worker),
-                administrators,
-                List.of(config.allowedOrigins().split(" *, *")));
-        additions.add(guard);
+        responses.setFilter(line -> Stream.iterate(line.getThrown(), Objects::nonNull, Throwable::getCause)
+                .noneMatch(cause -> cause instanceof EofException || cause instanceof ClosedChannelException));
+        var limits = new RestLimits();
+        // Kafka keeps its Jetty server private, but each connector knows it. This one is never opened.
+        for (Connector port : createConnector("http://localhost:0").getServer().getConnectors()) {
+            port.addBean(limits);
+        }
+        HttpGuard sites = siteGuard(worker);
+        List<String> origins = List.of(config.allowedOrigins().split(" *, *"));
+        guards = herder -> new Guard(sites, administrators, origins, limits, herder);
     }
 
     /** Other workers forward requests to the advertised host. */
     private HttpGuard siteGuard(DistributedConfig worker) {
         Stream<String> listeners = Stream.concat(
-                        config.listeners().stream(), Stream.ofNullable(config.adminListeners()).flatMap(List::stream))
+                        config.listeners().stream(),
+                        Stream.ofNullable(config.adminListeners()).flatMap(List::stream))
                 .map(listener -> listener.replaceFirst(".*://", ""));
-        Stream<String> given = Stream.of(config.advertisedHostName(), worker.originals().get(PluginWorker.HOST_NAMES))
+        Stream<String> given = Stream.of(
+                        config.advertisedHostName(), worker.originals().get(PluginWorker.HOST_NAMES))
                 .filter(Objects::nonNull)
                 .flatMap(names -> Stream.of(names.toString().strip().split(" *, *")));
         return new HttpGuard(PluginWorker.HOST_NAMES, List.of())
@@ -106,6 +123,8 @@ final class GuardedServer extends ConnectRestServer {
     }
 
     void serve(Herder herder, Monitor monitor) {
+        additions.add(guards.apply(herder));
+        adminAdditions.add(guards.apply(herder));
         additions.add(new Lags(monitor));
         initializeResources(herder);
     }
@@ -114,8 +133,8 @@ final class GuardedServer extends ConnectRestServer {
     protected void configureExtensions(ResourceConfig regular, ResourceConfig admin) {
         super.configureExtensions(regular, admin);
         additions.forEach(regular::register);
-        if (admin != null && !admin.isRegistered(guard)) {
-            admin.register(guard.copy());
+        if (admin != null && !admin.isRegistered(additions.get(0))) {
+            adminAdditions.forEach(admin::register);
         }
     }
 

@@ -244,27 +244,10 @@ final class Herder extends DistributedHerder {
         }
     }
 
-    @Override
-    public void putTaskConfigs(
-            String connector,
-            List<Map<String, String>> tasks,
-            Callback<Void> callback,
-            InternalRequestSignature signature) {
-        requireSignature(signature);
-        super.putTaskConfigs(connector, tasks, callback, signature);
-    }
-
-    @Override
-    public void fenceZombieSourceTasks(String connector, Callback<Void> callback, InternalRequestSignature signature) {
-        requireSignature(signature);
-        super.fenceZombieSourceTasks(connector, callback, signature);
-    }
-
     /** Kafka stops checking signatures when anyone joins the group with an older protocol. */
-    private void requireSignature(@Nullable InternalRequestSignature signature) {
+    void requireSignature(@Nullable InternalRequestSignature signature) {
         SessionKey key = configs().sessionKey();
-        if (context.administrators().isSecured()
-                && (signature == null || key == null || !signature.isValid(key.key()))) {
+        if (signature == null || key == null || !signature.isValid(key.key())) {
             throw new ConnectRestException(
                     Response.Status.FORBIDDEN, "Expected the signature of a worker with connect.protocol=sessioned");
         }

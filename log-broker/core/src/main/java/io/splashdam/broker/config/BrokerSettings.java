@@ -167,19 +167,21 @@ final class BrokerSettings {
             "The address of the web console, which also serves /health, /ready and /metrics: HOST:PORT, off,"
                     + " or auto for 127.0.0.1:9644 or else a free port. The default is auto for the commands"
                     + " broker and run, and otherwise off."));
-    static final Setting CONSOLE_HOST_NAMES = add(Setting.list(
-            "console.host.names",
-            "",
-            List.of(),
-            "Further host names under which clients may reach the HTTP ports of this process, such as that of a proxy or container."
-                    + " IP addresses, localhost, the name of this machine and the hosts of this broker's listeners are always accepted."));
-    static final Setting CONSOLE_MAX_CONNECTIONS = add(Setting.int32(
-            "console.max.connections",
-            NONE,
-            "32",
-            1,
-            NO_LIMIT,
-            "The maximum number of open connections to the console. Further connections are closed immediately."));
+    static final Setting CONSOLE_HOST_NAMES = add(
+            Setting.list(
+                    "console.host.names",
+                    "",
+                    List.of(),
+                    "Further host names under which clients may reach the HTTP ports of this process, such as that of a proxy or container."
+                            + " IP addresses, localhost, the name of this machine and the hosts of this broker's listeners are always accepted."));
+    static final Setting CONSOLE_MAX_CONNECTIONS = add(
+            Setting.int32(
+                    "console.max.connections",
+                    NONE,
+                    "32",
+                    1,
+                    NO_LIMIT,
+                    "The maximum number of open connections to the console. Beyond it, the client with the most loses its oldest."));
     static final Setting CONSOLE_REQUEST_TIMEOUT_MS = add(Setting.int64(
             "console.request.timeout.ms",
             MS,

@@ -6,12 +6,14 @@ import org.jspecify.annotations.Nullable;
  * An HTTP response. Its body is sent in UTF-8.
  *
  * @param location the address to which the client is redirected; null if there is none
+ * @param retryAfterSeconds when the client may repeat its request; 0 if that is not known
  */
 public record Page(
         int status,
         String contentType,
         String body,
-        @Nullable String location) {
+        @Nullable String location,
+        long retryAfterSeconds) {
     public static final int OK = 200;
     public static final int TEMPORARY_REDIRECT = 307;
     public static final int BAD_REQUEST = 400;
@@ -20,6 +22,7 @@ public record Page(
     public static final int METHOD_NOT_ALLOWED = 405;
     public static final int CONFLICT = 409;
     public static final int TOO_LARGE = 413;
+    public static final int TOO_MANY_REQUESTS = 429;
     public static final int SERVER_ERROR = 500;
     public static final int UNAVAILABLE = 503;
 
@@ -27,12 +30,12 @@ public record Page(
 
     /** Returns a page with status 200. The media type is given without a character set. */
     public static Page of(String mediaType, String body) {
-        return new Page(OK, mediaType + "; charset=utf-8", body, null);
+        return new Page(OK, mediaType + "; charset=utf-8", body, null, 0);
     }
 
     /** Returns a page with a JSON document. */
     public static Page json(int status, Object document) {
-        return new Page(status, JSON, document + "\n", null);
+        return new Page(status, JSON, document + "\n", null, 0);
     }
 
     /** Returns a page that says what is wrong. */
@@ -40,8 +43,13 @@ public record Page(
         return json(status, new JsonObject().with("error", reason));
     }
 
+    /** Returns the same page with the header {@code Retry-After}. */
+    public Page withRetryAfter(long seconds) {
+        return new Page(status, contentType, body, location, seconds);
+    }
+
     /** Returns a page that sends the client to another address. */
     public static Page redirect(String location) {
-        return new Page(TEMPORARY_REDIRECT, JSON, new JsonObject().with("location", location) + "\n", location);
+        return new Page(TEMPORARY_REDIRECT, JSON, new JsonObject().with("location", location) + "\n", location, 0);
     }
 }

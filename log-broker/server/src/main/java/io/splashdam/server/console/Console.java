@@ -13,17 +13,14 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.splashdam.broker.access.HttpClients;
 import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.Pages;
 import io.splashdam.broker.console.Request;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Opens the HTTP server of a broker or of applications. */
@@ -31,9 +28,13 @@ public final class Console implements ConsoleFactory {
     static final int MAX_LINE_BYTES = 4096;
     static final int MAX_HEADER_BYTES = 8192;
 
-    private static final int PROBE_THREADS = 2;
+    private static final int PROBE_THREADS = 4;
     private static final int PAGE_THREADS = 4;
     private static final int API_THREADS = 8;
+
+    /** Limits the bodies that are being received or processed, and the responses that have not been read. */
+    private static final long MAX_HELD_BYTES =
+            Math.max(8 << 20, Runtime.getRuntime().maxMemory() / 16);
 
     @Override
     public Server open(InetSocketAddress address, ConsoleConfig config, Pages pages) throws IOException {
@@ -47,19 +48,17 @@ public final class Console implements ConsoleFactory {
         private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("splashdam-console", true), NioIoHandler.newFactory());
         private final ChannelGroup connections = new DefaultChannelGroup(loop.next());
-        private final ExecutorService probeThreads;
-        private final ExecutorService pageThreads;
-        private final ExecutorService apiThreads;
-        private final Semaphore freeBodyBytes = new Semaphore(RequestBody.MAX_TOTAL_BYTES);
+        private final Workers probeThreads = new Workers("probes", PROBE_THREADS, loop.next());
+        private final Workers pageThreads = new Workers("pages", PAGE_THREADS, loop.next());
+        private final Workers apiThreads = new Workers("api", API_THREADS, loop.next());
+        private final HttpClients clients;
         private final ConsoleConfig config;
         private final Channel acceptor;
 
         RunningConsole(InetSocketAddress address, ConsoleConfig config, Pages pages) throws IOException {
             this.host = address.getHostString();
             this.config = config;
-            this.probeThreads = threads("probes", PROBE_THREADS, config);
-            this.pageThreads = threads("pages", PAGE_THREADS, config);
-            this.apiThreads = threads("api", API_THREADS, config);
+            this.clients = new HttpClients(config.maxConnections(), MAX_HELD_BYTES);
             try {
                 this.acceptor = bind(address, pages);
                 this.port = ((InetSocketAddress) acceptor.localAddress()).getPort();
@@ -67,18 +66,6 @@ public final class Console implements ConsoleFactory {
                 end();
                 throw failed;
             }
-        }
-
-        private static ExecutorService threads(String name, int count, ConsoleConfig config) {
-            var threads = new ThreadPoolExecutor(
-                    count,
-                    count,
-                    10,
-                    TimeUnit.SECONDS,
-                    new ArrayBlockingQueue<>(config.maxConnections()),
-                    new DefaultThreadFactory("splashdam-console-" + name, true));
-            threads.allowCoreThreadTimeOut(true);
-            return threads;
         }
 
         private Channel bind(InetSocketAddress address, Pages pages) throws IOException {
@@ -104,24 +91,22 @@ public final class Console implements ConsoleFactory {
         }
 
         /** Slow logins and queries must not delay the probes, and searches must not delay the metrics. */
-        private Executor threadsFor(Request request) {
+        private Workers threadsFor(Request request) {
             return request.isProbe() ? probeThreads : request.isApi() ? apiThreads : pageThreads;
         }
 
         private void accept(Channel channel, Pages pages) {
-            if (connections.size() >= config.maxConnections()) {
-                channel.close();
-                return;
-            }
             connections.add(channel);
+            HttpClients.Connection client =
+                    clients.open(((InetSocketAddress) channel.remoteAddress()).getAddress(), channel::close);
+            var unused = channel.closeFuture().addListener(closed -> client.onClosed());
             HttpDecoderConfig limits = new HttpDecoderConfig()
                     .setMaxInitialLineLength(MAX_LINE_BYTES)
                     .setMaxHeaderSize(MAX_HEADER_BYTES);
             channel.pipeline()
                     .addLast(new OptionalTls(pages))
                     .addLast(new HttpServerCodec(limits))
-                    .addLast(new HttpRequestHandler(
-                            pages, this::threadsFor, new RequestBody(freeBodyBytes), config.requestTimeoutMs()));
+                    .addLast(new HttpRequestHandler(pages, this::threadsFor, client, config.requestTimeoutMs()));
         }
 
         @Override
@@ -143,11 +128,10 @@ public final class Console implements ConsoleFactory {
         }
 
         private void end() {
-            probeThreads.shutdown();
-            pageThreads.shutdown();
-            apiThreads.shutdown();
+
             connections.close().awaitUninterruptibly();
             loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+            List.of(probeThreads, pageThreads, apiThreads).forEach(Workers::shutdown);
         }
     }
 }

@@ -20,6 +20,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.ssl.SslHandler;
+import io.splashdam.broker.access.HttpClients;
 import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Pages;
@@ -31,8 +32,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -55,17 +54,18 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
                     + " require-trusted-types-for 'script'";
 
     private final Pages pages;
-    private final Function<Request, Executor> threads;
+    private final Function<Request, Workers> threads;
+    private final HttpClients.Connection client;
     private final RequestBody body;
     private final long timeoutMs;
     private @Nullable HttpRequest post;
     private boolean isComplete;
-    private boolean isWorking;
 
-    HttpRequestHandler(Pages pages, Function<Request, Executor> threads, RequestBody body, long timeoutMs) {
+    HttpRequestHandler(Pages pages, Function<Request, Workers> threads, HttpClients.Connection client, long timeoutMs) {
         this.pages = pages;
         this.threads = threads;
-        this.body = body;
+        this.client = client;
+        this.body = new RequestBody(client);
         this.timeoutMs = timeoutMs;
     }
 
@@ -73,13 +73,6 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     public void channelActive(ChannelHandlerContext context) {
         var deadline = context.executor().schedule(() -> context.close(), timeoutMs, TimeUnit.MILLISECONDS);
         context.channel().closeFuture().addListener(closed -> deadline.cancel(false));
-    }
-
-    @Override
-    public void channelInactive(ChannelHandlerContext context) {
-        if (!isWorking) {
-            body.release();
-        }
     }
 
     @Override
@@ -91,6 +84,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             isComplete = true;
             send(context, refusal(part.decoderResult().cause()), false);
         } else if (part instanceof HttpRequest request) {
+            client.identify(request.headers().get(HttpHeaderNames.AUTHORIZATION));
             if (request.method().equals(HttpMethod.POST) && request.uri().startsWith(Request.API)) {
                 post = request;
             } else {
@@ -121,7 +115,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         }
         InetAddress peer = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
         boolean isTls = context.pipeline().get(SslHandler.class) != null;
-        ByteBuffer content = post == null ? null : ByteBuffer.wrap(body.bytes());
+        ByteBuffer content = post == null ? null : ByteBuffer.wrap(body.take());
         respond(context, new Request(uri, request.headers()::get, peer, isTls, content), isHead);
     }
 
@@ -135,30 +129,16 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void respond(ChannelHandlerContext context, Request request, boolean isHead) {
-        try {
-            threads.apply(request).execute(() -> {
-                Page page = context.channel().isOpen() ? page(request) : null;
-                if (!context.executor().isShuttingDown()) {
-                    context.executor().execute(() -> onCreated(context, page, isHead));
-                }
-            });
-            isWorking = true;
-        } catch (RejectedExecutionException full) {
-            send(context, Page.error(Page.UNAVAILABLE, "Too many concurrent requests, try again"), isHead);
-        }
-    }
-
-    private void onCreated(ChannelHandlerContext context, @Nullable Page page, boolean isHead) {
-        body.release();
-        if (page != null) {
-            send(context, page, isHead);
-        }
+        Workers workers = threads.apply(request);
+        var job = new Workers.Job(client, () -> page(request), page -> send(context, page, isHead));
+        workers.add(job);
+        context.channel().closeFuture().addListener(closed -> workers.cancel(job));
     }
 
     private Page page(Request request) {
         try {
             return pages.at(request);
-        } catch (RuntimeException | LinkageError | VirtualMachineError unexpected) {
+        } catch (RuntimeException | Error unexpected) {
             errors.error("The page {} could not be created", request.uri().getRawPath(), unexpected);
             return Page.error(Page.SERVER_ERROR, "This page failed; see the log for the cause");
         }
@@ -178,8 +158,12 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         return Page.error(Page.BAD_REQUEST, "This is not an HTTP request");
     }
 
-    private static void send(ChannelHandlerContext context, Page page, boolean isHead) {
+    private void send(ChannelHandlerContext context, Page page, boolean isHead) {
         byte[] body = page.body().getBytes(StandardCharsets.UTF_8);
+        if (!client.hold(body.length)) {
+            send(context, Page.error(Page.UNAVAILABLE, "Too many large responses are waiting; try again."), isHead);
+            return;
+        }
         FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
                 HttpResponseStatus.valueOf(page.status()),
@@ -195,6 +179,9 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         }
         if (page.location() != null) {
             response.headers().set(HttpHeaderNames.LOCATION, page.location());
+        }
+        if (page.retryAfterSeconds() > 0) {
+            response.headers().set(HttpHeaderNames.RETRY_AFTER, page.retryAfterSeconds());
         }
         if (page.status() == Page.METHOD_NOT_ALLOWED) {
             response.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD");

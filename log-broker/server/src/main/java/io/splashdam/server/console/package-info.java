@@ -8,7 +8,7 @@
  * </pre>
  *
  * <p>It does not depend on the Kafka protocol. Its state is the open connections, at most {@code
- * console.max.connections}.
+ * console.max.connections}, which {@link io.splashdam.broker.access.HttpClients} divides among the clients.
  */
 @NullMarked
 package io.splashdam.server.console;

@@ -89,6 +89,31 @@ class WorkerInBrokerIT extends WithPlugins {
     }
 
     @Test
+    void portsOfAContainerRefuseAWebSiteThatHasReboundItsName() throws Exception {
+        machine.write("worker.properties", "rest.host.names=connect", "rest.advertised.host.name=worker-1");
+        var broker = machine.start(BROKER.replace("--connect 127.0.0.1", "--connect 0.0.0.0")
+                        .replace("--console 127.0.0.1", "--console 0.0.0.0")
+                + " --set console.host.names=proxy");
+        var connect = new RawHttp(broker.field("connect"));
+        var console = new RawHttp(broker.field("console"));
+        String site = "Host: evil.example:1\r\nOrigin: http://evil.example:1";
+        String config = "{\"connector.class\": \"Numbers\", \"topic\": \"numbers\"}";
+
+        assertThat(connect.with(site).expect(403, "PUT /connectors/in/config", config))
+                .contains("'evil.example'", "rest.host.names");
+        connect.with(site).expect(403, "POST /connectors/in/tasks", "[]");
+        connect.with("Host: evil.example").expect(403, "GET /connectors", "");
+        assertThat(console.with(site).expect(403, "GET /metrics", "")).contains("console.host.names");
+
+        for (String host : List.of("connect:8083", "worker-1", "proxy", "10.1.2.3", "[::1]:1")) {
+            assertThat(connect.with("Host: " + host).expect(200, "GET /connectors", ""))
+                    .isEqualTo("[]");
+        }
+        connect.with("Host: any").expect(200, "GET /health", "");
+        console.with("Host: any").expect(200, "GET /health", "");
+    }
+
+    @Test
     void pluginsThatExitOrHangLoseNothingAndTheNextStartWaitsForNoTimeout() throws Exception {
         var broker = machine.start(BROKER);
         command(0, "connectors --connect " + broker.field("connect") + " --apply " + source() + " " + sink());
@@ -149,6 +174,25 @@ class WorkerInBrokerIT extends WithPlugins {
         copy(20);
         assertThat(broker.output())
                 .contains("event=connect.requested method=PUT path=/connectors/in/config principal=User:admin");
+    }
+
+    @Test
+    @Tag("soak")
+    void httpsIsServedWithAKeyStore() throws Exception {
+        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool")
+                + " -genkeypair -keyalg EC -dname CN=own -ext san=ip:127.0.0.1 -keystore own.p12 -storepass secret";
+        machine.start(List.of(keytool.split(" "))).awaitExit(0);
+        machine.write(
+                "worker.properties",
+                "listeners.https.ssl.keystore.location=own.p12",
+                "listeners.https.ssl.keystore.password=secret");
+        var broker = machine.start(BROKER.replace("--connect 127", "--connect https://127"));
+        String url = broker.field("connect");
+        machine.environment.put(
+                "SPLASHDAM_JAVA_OPTS", "-Djavax.net.ssl.trustStore=own.p12 -Djavax.net.ssl.trustStorePassword=secret");
+
+        assertThat(machine.start("connectors --list -o json --connect " + url).awaitExit(0))
+                .contains("[]");
     }
 
     @Test
