@@ -3,6 +3,7 @@ package io.splashdam.console.errors;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * Holds what the dead letters of a group have in common.
@@ -12,11 +13,19 @@ import java.util.UUID;
  * @param obstacle why they cannot be replayed, or empty
  */
 record Cause(String exception, String message, String topic, String step, String obstacle) {
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+
     static final Cause UNKNOWN =
             new Cause("", "No error headers", "", "", "The record has no header that names its original topic.");
 
     static Cause of(Failure failure) {
-        return new Cause(failure.exception(), failure.pattern(), failure.topic(), failure.step(), failure.obstacle());
+        return new Cause(
+                plain(failure.exception()), plain(failure.pattern()), plain(failure.topic()), failure.step(), failure.obstacle());
+    }
+
+    /** JSON takes six characters for a control character, so forged headers could make the list too large for all users. */
+    private static String plain(String text) {
+        return CONTROL.matcher(text).replaceAll(" ");
     }
 
     Cause withAnyMessage() {

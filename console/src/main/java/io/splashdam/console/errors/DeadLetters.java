@@ -3,6 +3,7 @@ package io.splashdam.console.errors;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.console.http.Refusal;
+import io.splashdam.console.http.User;
 import io.splashdam.console.read.Readers;
 import io.splashdam.console.read.UnavailableException;
 import io.splashdam.console.snapshot.Snapshot;
@@ -12,19 +13,28 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keeps the indexes of all dead letter topics up to date, and handles their letters. Thread-safe. */
 final class DeadLetters {
-    /** A letter takes about 70 bytes. A topic may use half of what the others leave. */
+    /** A letter takes about 70 bytes. A topic may use half of what the others leave, but always gets a minimum. */
     private static final int MAX_LETTERS = 100_000;
 
+    private static final int MIN_LETTERS = 100;
+
+    /** A cause takes up to 2 kB. They are divided like the letters. */
+    private static final int MAX_CAUSES = 400;
+
+    private static final int MIN_CAUSES = 4;
     private static final int MAX_TOPICS = 200;
     private static final long MAX_WAIT_MS = 3_000;
     private static final long CATCH_UP_MS = 600;
@@ -33,6 +43,7 @@ final class DeadLetters {
     private final Readers readers;
     private final Ledger ledger;
     private final Discovery discovery;
+    private final Interests interests = new Interests();
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Map<UUID, LetterIndex> indexes = new HashMap<>();
 
@@ -55,6 +66,11 @@ final class DeadLetters {
         return summaries.values().stream().sorted(Comparator.comparing(TopicErrors::topic));
     }
 
+    /** Makes sure that topics of this user are among those that are examined. */
+    void prefer(User user) {
+        interests.add(user);
+    }
+
     /** Returns why topics may be missing or out of date, or an empty text. */
     String problem() {
         return problem.isEmpty() && discovery.pending() > 0
@@ -67,13 +83,18 @@ final class DeadLetters {
         lock.lock();
         try {
             List<TopicState> topics = discovery.update(snapshot, Readers.timer(maxMs));
+            List<TopicState> examined = interests.choose(topics, MAX_TOPICS);
+            Set<UUID> ids = examined.stream().map(topic -> topic.image().id()).collect(Collectors.toSet());
             Stream.of(indexes, versions, summaries)
-                    .forEach(map -> map.keySet().removeIf(id -> broker.image().topic(id) == null));
+                    .forEach(map -> map.keySet()
+                            .removeIf(id -> !ids.contains(id) || broker.image().topic(id) == null));
             BooleanSupplier hasTime = Readers.timer(CATCH_UP_MS);
-            topics.stream().limit(MAX_TOPICS).forEach(topic -> updateIfChanged(topic, snapshot, hasTime));
-            problem = topics.size() > MAX_TOPICS
-                    ? "Only the first " + MAX_TOPICS + " dead letter topics are examined."
-                    : "";
+            // A topic with expensive records only gets the time that the others leave.
+            examined.stream()
+                    .sorted(Comparator.comparingLong(
+                            topic -> indexOf(topic.image()).spentNs()))
+                    .forEach(topic -> updateIfChanged(topic, snapshot, hasTime));
+            problem = topics.size() > MAX_TOPICS ? "Only " + MAX_TOPICS + " dead letter topics are examined." : "";
         } catch (UnavailableException e) {
             problem = "The list is out of date, because " + Ledger.TOPIC + " cannot be read: " + e.reason() + ".";
         } finally {
@@ -93,13 +114,20 @@ final class DeadLetters {
     private boolean update(TopicImage topic, BooleanSupplier hasTime) {
         ledger.catchUp();
         LetterIndex index = indexOf(topic);
-        int others = indexes.values().stream()
-                        .mapToInt(each -> each.letters().size())
-                        .sum()
-                - index.letters().size();
-        TopicErrors summary = index.update(topic, readers.open(topic), (MAX_LETTERS - others) / 2, hasTime);
+        TopicErrors summary = index.update(
+                topic,
+                readers.open(topic),
+                Math.max(
+                        MIN_LETTERS,
+                        share(MAX_LETTERS, index, each -> each.letters().size())),
+                Math.max(MIN_CAUSES, share(MAX_CAUSES, index, LetterIndex::causeCount)),
+                hasTime);
         summaries.put(topic.id(), summary);
         return index.isUpToDate();
+    }
+
+    private int share(int limit, LetterIndex own, ToIntFunction<LetterIndex> size) {
+        return (limit - indexes.values().stream().mapToInt(size).sum() + size.applyAsInt(own)) / 2;
     }
 
     private LetterIndex indexOf(TopicImage topic) {

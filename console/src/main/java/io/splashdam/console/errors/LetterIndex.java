@@ -27,6 +27,8 @@ final class LetterIndex {
     private long ledgerPosition;
     private String skipped = "";
     private int capacity;
+    private int causeCapacity;
+    private long spentNs;
     private boolean isUpToDate;
 
     LetterIndex(Ledger ledger) {
@@ -35,6 +37,15 @@ final class LetterIndex {
 
     List<Letter> letters() {
         return letters;
+    }
+
+    int causeCount() {
+        return causes.size();
+    }
+
+    /** Returns how long the updates have taken. */
+    long spentNs() {
+        return spentNs;
     }
 
     /** Returns the selected letters in the order of their positions. */
@@ -55,11 +66,13 @@ final class LetterIndex {
     }
 
     private boolean isFull() {
-        return letters.size() >= capacity || causes.size() >= 2 * MAX_CAUSES;
+        return letters.size() >= capacity || causes.size() >= causeCapacity;
     }
 
-    /** Removes the letters that have been handled or deleted, and adds new ones up to a total of {@code maxLetters}. */
-    TopicErrors update(TopicImage topic, TopicReader reader, int maxLetters, BooleanSupplier hasTime) {
+    /** Removes the letters that have been handled or deleted, and adds new ones up to these totals. */
+    TopicErrors update(TopicImage topic, TopicReader reader, int maxLetters, int maxCauses, BooleanSupplier hasTime) {
+        long startNs = System.nanoTime();
+        causeCapacity = Math.min(2 * MAX_CAUSES, maxCauses);
         capacity = maxLetters;
         removeHandled(topic.id());
         long unexamined = 0;
@@ -71,6 +84,7 @@ final class LetterIndex {
                 problem = "Partition " + partition + " cannot be read: " + e.reason() + ".";
             }
         }
+        spentNs += System.nanoTime() - startNs;
         isUpToDate = problem.isEmpty() && (unexamined == 0 || isFull());
         return new TopicErrors(
                 topic.name(),
@@ -135,7 +149,7 @@ final class LetterIndex {
     private void add(Position position, RecordView record) {
         Failure failure = Failure.of(record);
         Cause cause = failure == null ? Cause.UNKNOWN : Cause.of(failure);
-        if (causes.size() >= MAX_CAUSES && !causes.containsKey(cause)) {
+        if (causes.size() >= causeCapacity / 2 && !causes.containsKey(cause)) {
             cause = cause.withAnyMessage();
         }
         letters.add(new Letter(

@@ -94,6 +94,11 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                         .sorted(Comparator.comparing(group -> group.state().equals("Empty")))
                         .toList();
         List<Group> groups = new ArrayList<>();
+        room.divide(listed, ListedGroup::owner, true, own -> add(own, coordinator, room, groups));
+        return groups;
+    }
+
+    private static void add(List<ListedGroup> listed, GroupCoordinator coordinator, Room room, List<Group> groups) {
         for (int from = 0; from < listed.size(); from += GROUPS_PER_STEP) {
             List<ListedGroup> step = listed.subList(from, Math.min(listed.size(), from + GROUPS_PER_STEP));
             var responses = step.stream()
@@ -106,7 +111,6 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                 }
             }
         }
-        return groups;
     }
 
     private static Group group(ListedGroup group, FetchOffsetsResponse response) {
@@ -119,8 +123,14 @@ public record LocalReport(Site site, @Nullable Broker broker) {
 
     private static List<OpenTransaction> transactions(Broker broker, Room room) {
         List<OpenTransaction> open = new ArrayList<>();
-        for (DescribedTransaction each : Waiting.resultOf(broker.transactions().list(), "The transaction coordinator")
-                .transactions()) {
+        List<DescribedTransaction> all = Waiting.resultOf(broker.transactions().list(), "The transaction coordinator")
+                .transactions();
+        room.divide(all, DescribedTransaction::owner, false, own -> add(own, broker, room, open));
+        return open;
+    }
+
+    private static void add(List<DescribedTransaction> all, Broker broker, Room room, List<OpenTransaction> open) {
+        for (DescribedTransaction each : all) {
             Transaction state = each.transaction();
             if (state != null
                     && state.isPending()
@@ -136,6 +146,5 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                         List.copyOf(state.partitions())));
             }
         }
-        return open;
     }
 }

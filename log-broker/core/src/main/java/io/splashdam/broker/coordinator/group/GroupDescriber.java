@@ -12,6 +12,7 @@ import io.splashdam.broker.coordinator.group.consumer.MemberSubscription;
 import io.splashdam.broker.coordinator.group.consumer.OwnedPartitions;
 import io.splashdam.broker.coordinator.group.offset.GroupStore;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroup;
+import io.splashdam.broker.limit.Owner;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Handles DescribeGroups, ConsumerGroupDescribe and ListGroups. */
@@ -129,25 +131,31 @@ final class GroupDescriber {
                 member.usesClassicProtocol());
     }
 
-    static ListGroupsResponse list(Collection<ClassicGroup> groups, GroupStore store) {
+    static ListGroupsResponse list(Collection<ClassicGroup> groups, GroupStore store, Function<String, Owner> owners) {
         List<ListedGroup> listed = new ArrayList<>(groups.size());
         for (ConsumerGroup group : store.consumerGroups()) {
             listed.add(new ListedGroup(
                     group.groupId(),
                     ClassicGroup.CONSUMER_PROTOCOL_TYPE,
                     group.state().kafkaName(),
-                    ListedGroup.CONSUMER));
+                    ListedGroup.CONSUMER,
+                    owners.apply(group.groupId())));
         }
         for (StreamsGroup group : store.streamsGroups()) {
             listed.add(new ListedGroup(
-                    group.groupId(), ListedGroup.STREAMS, group.state().kafkaName(), ListedGroup.STREAMS));
+                    group.groupId(),
+                    ListedGroup.STREAMS,
+                    group.state().kafkaName(),
+                    ListedGroup.STREAMS,
+                    owners.apply(group.groupId())));
         }
         for (ClassicGroup group : groups) {
             listed.add(new ListedGroup(
                     group.groupId(),
                     orEmpty(group.protocolType()),
                     group.state().kafkaName(),
-                    ListedGroup.CLASSIC));
+                    ListedGroup.CLASSIC,
+                    owners.apply(group.groupId())));
         }
         return new ListGroupsResponse(ErrorCode.NONE, listed);
     }

@@ -380,7 +380,12 @@ public final class GroupShard implements CoordinatorShard {
 
     Decision list(PendingRequest<ListGroupsResponse> pendingRequest) {
         return Decision.respond(
-                pendingRequest, GroupDescriber.list(classics.byId().values(), store));
+                pendingRequest, GroupDescriber.list(classics.byId().values(), store, this::ownerOfGroup));
+    }
+
+    private Owner ownerOfGroup(String groupId) {
+        Owner ofOffsets = memory.offsets().ownerOf(groupId);
+        return ofOffsets.isNone() ? memory.members().ownerOf(groupId) : ofOffsets;
     }
 
     // ---- timers

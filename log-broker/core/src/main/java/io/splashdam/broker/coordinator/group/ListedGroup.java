@@ -1,6 +1,7 @@
 package io.splashdam.broker.coordinator.group;
 
 import io.splashdam.broker.coordinator.group.streams.StreamsGroupState;
+import io.splashdam.broker.limit.Owner;
 import java.util.Locale;
 
 /**
@@ -10,8 +11,9 @@ import java.util.Locale;
  *     offsets
  * @param state Kafka's name of the state
  * @param type {@link #CLASSIC}, {@link #CONSUMER} or {@link #STREAMS}
+ * @param owner the user for whom the group is counted
  */
-public record ListedGroup(String groupId, String protocolType, String state, String type) {
+public record ListedGroup(String groupId, String protocolType, String state, String type, Owner owner) {
     /** The type of groups with the classic protocol. */
     public static final String CLASSIC = "classic";
     /** The type of groups with the consumer protocol (KIP-848). */

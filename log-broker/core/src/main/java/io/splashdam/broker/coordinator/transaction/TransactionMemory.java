@@ -36,6 +36,10 @@ final class TransactionMemory {
         return new AbandonedNames(List.of(ledger), successors, lastUseMs);
     }
 
+    Owner ownerOf(String transactionalId) {
+        return ledger.ownerOf(transactionalId);
+    }
+
     Owner ownerOf(CoordinatorRecord record) {
         return ledger.ownerOf(Objects.requireNonNull(TransactionRecords.transactionalId(record)));
     }

@@ -423,7 +423,8 @@ final class TransactionShard implements CoordinatorShard {
 
     Decision list(PendingRequest<ListedTransactions> pendingRequest) {
         List<DescribedTransaction> all = new ArrayList<>(entries.size());
-        entries.forEach((id, entry) -> all.add(new DescribedTransaction(ErrorCode.NONE, id, entry.stored)));
+        entries.forEach(
+                (id, entry) -> all.add(new DescribedTransaction(ErrorCode.NONE, id, entry.stored, memory.ownerOf(id))));
         return Decision.respond(pendingRequest, new ListedTransactions(ErrorCode.NONE, all));
     }
 
