@@ -23,7 +23,19 @@ import java.util.stream.Stream;
 /** Holds the members of a group. */
 record Members(List<Member> all) {
     /** @param assignment partitions such as {@code orders-0}, or tasks such as {@code 0_1} */
-    record Member(String id, String clientId, String host, List<String> assignment) {}
+    record Member(String id, String clientId, String host, List<String> assignment) {
+        private static final int MAX_ID_CHARS = 200;
+
+        // Clients choose their ids, and the row of each partition repeats one.
+        Member {
+            id = shortened(id);
+            clientId = shortened(clientId);
+        }
+
+        private static String shortened(String id) {
+            return id.length() > MAX_ID_CHARS ? id.substring(0, MAX_ID_CHARS) + "…" : id;
+        }
+    }
 
     record Query(String group, String type) {}
 

@@ -2,9 +2,12 @@ package io.splashdam.console.http;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
@@ -16,7 +19,9 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.splashdam.broker.console.Page;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
@@ -31,6 +36,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts records from and to JSON. Fractions are rounded to three places, and NaN becomes null. Thread-safe. */
 public final class Json {
+    private static final int MAX_PAGE_CHARS = 4 << 20;
+
+    /** A token of four bytes can become an object of sixty. */
+    private static final long MAX_REQUEST_TOKENS = Runtime.getRuntime().maxMemory() / 1_024;
+
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
             // Another node may have a newer version.
@@ -44,6 +54,11 @@ public final class Json {
             .build();
 
     private static final ObjectReader STRICT = MAPPER.reader()
+            .with(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxTokenCount(MAX_REQUEST_TOKENS)
+                            .build())
+                    .build())
             .with(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
             .with(
                     DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
@@ -63,7 +78,37 @@ public final class Json {
         }
     }
 
+    /** Ends the conversion before a page takes too much memory. */
+    private static final class PageWriter extends StringWriter {
+        @Override
+        public void write(char[] chars, int from, int count) {
+            if (getBuffer().length() + count > MAX_PAGE_CHARS) {
+                throw Refusal.badRequest("The response would have more than " + MAX_PAGE_CHARS
+                        + " characters; request fewer rows with limit or filter, or use the command line.");
+            }
+            super.write(chars, from, count);
+        }
+    }
+
     private Json() {}
+
+    /** Returns a value as a response, or throws a {@link Refusal} if that would be too large. */
+    static Page page(Object value) {
+        var text = new PageWriter();
+        try {
+            MAPPER.writeValue(text, value);
+            return Page.of("application/json", text.append('\n').toString());
+        } catch (IOException e) {
+            if (!(e.getCause() instanceof Refusal refusal)) {
+                throw new UncheckedIOException(e);
+            }
+            // The large rows of one user must not hide those of the others.
+            if (value instanceof Listing<?> listing && listing.rows().size() > 1) {
+                return page(listing.firstHalf());
+            }
+            throw refusal;
+        }
+    }
 
     /** Returns a value as JSON. */
     public static String write(Object value) {
@@ -93,7 +138,12 @@ public final class Json {
         } catch (UnrecognizedPropertyException e) {
             throw Refusal.badRequest("The field " + e.getPropertyName() + " is unknown; expected one of "
                     + e.getKnownPropertyIds() + ".");
+        } catch (StreamConstraintsException e) {
+            throw tooComplex();
         } catch (JsonMappingException e) {
+            if (e.getCause() instanceof StreamConstraintsException) {
+                throw tooComplex();
+            }
             if (e.getCause() instanceof Refusal refusal) {
                 throw refusal;
             }
@@ -111,6 +161,10 @@ public final class Json {
                 + Stream.of(type.getRecordComponents())
                         .map(RecordComponent::getName)
                         .toList() + ".");
+    }
+
+    private static Refusal tooComplex() {
+        return Refusal.badRequest("The request has too many or too long values; use the command line for this.");
     }
 
     private static void requireComponents(Record value) {

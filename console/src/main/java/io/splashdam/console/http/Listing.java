@@ -48,6 +48,10 @@ public record Listing<T>(int total, int skip, int limit, List<T> rows) {
         return new Listing<>(rows.size(), skip, limit, rows.subList(skip, Math.min(rows.size(), skip + limit)));
     }
 
+    Listing<T> firstHalf() {
+        return new Listing<>(total, skip, rows.size() / 2, rows.subList(0, rows.size() / 2));
+    }
+
     /** Converts the rows of this page. */
     public <R> Listing<R> map(Function<T, R> convert) {
         return new Listing<>(total, skip, limit, rows.stream().map(convert).toList());

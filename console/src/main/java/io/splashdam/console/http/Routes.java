@@ -70,7 +70,7 @@ public final class Routes {
             if (route.isChange()) {
                 afterChange.run();
             }
-            return result instanceof Page page ? page : Page.json(Page.OK, Json.write(result));
+            return result instanceof Page page ? page : Json.page(result);
         } catch (LocalException e) {
             throw Refusal.unavailable(String.valueOf(e.getMessage()));
         }

@@ -27,18 +27,20 @@ record Message(
     private static final int MAX_HEADER_BYTES = 16 << 10;
     private static final int MAX_HEADERS = 100;
 
+    /** Many headers are cut earlier, because JSON takes six characters for a control character. */
+    private static final int MAX_BYTES_OF_ALL_HEADERS = 128 << 10;
+
     record Header(String name, @Nullable Content value) {
-        static Header of(RecordHeader header) {
-            String name = header.key().length() > MAX_HEADER_BYTES
-                    ? header.key().substring(0, MAX_HEADER_BYTES) + "…"
-                    : header.key();
+        static Header of(RecordHeader header, int maxBytes) {
+            String name = header.key().length() > maxBytes ? header.key().substring(0, maxBytes) + "…" : header.key();
             byte[] value = header.value();
-            return new Header(
-                    name, value == null ? null : Content.of(ByteBuffer.wrap(value), Format.AUTO, MAX_HEADER_BYTES));
+            return new Header(name, value == null ? null : Content.of(ByteBuffer.wrap(value), Format.AUTO, maxBytes));
         }
     }
 
     static Message of(int partition, RecordView record, Outcome outcome, Format keyFormat, Format valueFormat) {
+        int texts = 2 * Math.max(1, Math.min(MAX_HEADERS, record.headerCount()));
+        int maxHeaderBytes = Math.min(MAX_HEADER_BYTES, MAX_BYTES_OF_ALL_HEADERS / texts);
         return new Message(
                 partition,
                 record.offset(),
@@ -51,7 +53,7 @@ record Message(
                         ? List.of()
                         : record.headers().stream()
                                 .limit(MAX_HEADERS)
-                                .map(Header::of)
+                                .map(header -> Header.of(header, maxHeaderBytes))
                                 .toList(),
                 record.headerCount());
     }

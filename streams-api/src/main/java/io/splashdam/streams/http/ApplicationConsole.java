@@ -37,7 +37,8 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
             StreamsConfig config, LogClient log, ConsoleConfig console, List<KafkaStreams> apps) {
         var settings = new AppSettings(config);
         HttpUsers users = AppQueries.readers(settings, log);
-        Site site = Site.withoutBroker(StateServer.guard(settings), users, "READ on the group " + config.applicationId())
+        Site site = Site.withoutBroker(
+                        StateServer.guard(settings), users, "READ on the group " + config.applicationId())
                 .asConsole();
         apps.forEach(app -> site.addApplication(new ShownApplication(app.internals())));
         Supplier<SSLEngine> tls = StateServer.requiredTls(users, ConsolePort.address(console));

@@ -22,48 +22,64 @@ import org.jspecify.annotations.Nullable;
 record Rows(List<Map<String, Object>> rows, @Nullable String next) {
     private static final long MAX_PAGE_BYTES = 1 << 20;
 
+    /** Collects the rows of a response, up to a number and a size. */
+    private static final class Collected {
+        final List<Map<String, Object>> rows = new ArrayList<>();
+        final int limit;
+        long bytes;
+
+        Collected(int limit) {
+            this.limit = limit;
+        }
+
+        boolean isFull() {
+            return rows.size() >= limit || bytes >= MAX_PAGE_BYTES;
+        }
+    }
+
     /**
-     * Reads at most {@code limit} rows from the partitions that are in this process.
+     * Reads at most {@code limit} rows, and about 1 MiB, from the partitions that are in this process.
      *
      * @param from {@link #next} of the previous rows; null to begin with the first row
      */
     static Rows read(AskedStore store, StorePage.Query query, @Nullable String from, int limit) {
         Position position = from == null ? new Position(0, null) : Position.parse(from);
-        List<Map<String, Object>> rows = new ArrayList<>();
+        var found = new Collected(limit);
         while (position.partition() < store.owner().partitions()) {
-            if (rows.size() >= limit) {
-                return new Rows(rows, position.toString());
+            if (found.isFull()) {
+                return new Rows(found.rows, position.toString());
             }
             position = store.owner().has(position.partition())
-                    ? read(store, query, position, limit, rows)
+                    ? read(store, query, position, found)
                     : new Position(position.partition() + 1, null);
         }
-        return new Rows(rows, null);
+        return new Rows(found.rows, null);
     }
 
     /** Reads the rows of one key: a single row, or one for each window or session. */
     static Rows ofKey(AskedStore store, int partition, StorePage.Query query, int limit) {
-        List<Map<String, Object>> rows = new ArrayList<>();
+        var found = new Collected(limit);
         Position position = new Position(partition, null);
-        while (position.partition() == partition && rows.size() < limit) {
-            position = read(store, query, position, limit, rows);
+        while (position.partition() == partition && !found.isFull()) {
+            position = read(store, query, position, found);
         }
-        return new Rows(rows, position.partition() == partition ? position.toString() : null);
+        return new Rows(found.rows, position.partition() == partition ? position.toString() : null);
     }
 
     /** Reads a page into {@code into} and returns the position after it. */
-    private static Position read(
-            AskedStore store, StorePage.Query query, Position from, int limit, List<Map<String, Object>> into) {
+    private static Position read(AskedStore store, StorePage.Query query, Position from, Collected into) {
         record PageResult(StorePage page, StoreShape.Kind kind) {}
-        int left = limit - into.size();
+        int left = into.limit - into.rows.size();
+        long leftBytes = MAX_PAGE_BYTES - into.bytes;
         PageResult found = store.owner()
                 .ask(
                         from.partition(),
                         open -> new PageResult(
-                                StorePage.read(open, query, from.stored(), left, MAX_PAGE_BYTES),
+                                StorePage.read(open, query, from.stored(), left, leftBytes),
                                 open.spec().shape().kind()));
         for (StorePage.Entry entry : found.page().entries()) {
-            into.add(row(store, found.kind(), entry, found.page().prefixBytes()));
+            into.bytes += entry.storedKey().length + entry.value().length;
+            into.rows.add(row(store, found.kind(), entry, found.page().prefixBytes()));
         }
         byte[] next = found.page().next();
         return next == null ? new Position(from.partition() + 1, null) : new Position(from.partition(), next);

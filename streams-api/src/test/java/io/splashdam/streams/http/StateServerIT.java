@@ -114,6 +114,38 @@ class StateServerIT {
     }
 
     @Test
+    void aPageOfLargeRowsEndsEarly() throws Exception {
+        splashdam.client().createTopicIfAbsent("pictures", 1, Map.of());
+        BatchBuilder batch = new BatchBuilder();
+        for (int i = 0; i < 6; i++) {
+            batch.begin(ByteBuffer.allocate(1024));
+            batch.append(1L, bytes("picture " + i), bytes("x".repeat(300_000)));
+            splashdam.client().append("pictures", 0, batch.build());
+        }
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("pictures", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("pictures"));
+        StreamsConfig config = StreamsConfig.of("pictures").with("state.dir", temp.resolve("state"));
+        try (var pictures = new KafkaStreams(builder.build(), config, Embedded.on(splashdam));
+                var own = StateServer.start(pictures, "127.0.0.1:0")) {
+            pictures.start();
+            assertThat(pictures.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+            String store = "http://" + own + "/stores/pictures";
+
+            JsonNode first = read(store);
+
+            assertThat(first.path("rows")).hasSize(4);
+            assertThat(read(store + "?next=" + first.path("next").asText()).path("rows"))
+                    .hasSize(2);
+        }
+    }
+
+    private static JsonNode read(String url) throws Exception {
+        try (var in = URI.create(url).toURL().openStream()) {
+            return new ObjectMapper().readTree(in);
+        }
+    }
+
+    @Test
     void rangesAreReadInPages() throws Exception {
         int rows = 0;
         int pages = 0;

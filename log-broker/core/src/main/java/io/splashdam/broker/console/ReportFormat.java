@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
  */
 public final class ReportFormat {
     private static final int MAX_TEXT_CHARS = 2_000;
+
+    /** JSON takes six characters for each of these, so one report could make a list of the console too large. */
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\\n\\t]]");
 
     /** The size of a small object, or of an entry of a map. */
     private static final int OBJECT_BYTES = 48;
@@ -121,7 +125,7 @@ public final class ReportFormat {
         if (!(generic instanceof Class<?> type)) {
             return readCollection(((ParameterizedType) generic).getActualTypeArguments(), in);
         } else if (type == String.class) {
-            return truncated(in.readUTF());
+            return CONTROL.matcher(truncated(in.readUTF())).replaceAll(" ");
         } else if (type == long.class || type == Long.class) {
             return in.readLong();
         } else if (type == int.class || type == Integer.class) {

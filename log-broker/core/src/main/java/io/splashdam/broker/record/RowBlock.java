@@ -24,6 +24,9 @@ public final class RowBlock {
     /** The most rows of a block. */
     public static final int MAX_ROWS = 1000;
 
+    /** Limits the memory of copied rows. An empty header takes 40 times as much as it takes in a block. */
+    private static final int MAX_COPIED_HEADERS = 100 * MAX_ROWS;
+
     private static final byte[] NAME = "splashdam-rows".getBytes(StandardCharsets.US_ASCII);
     private static final Kind[] KINDS = Kind.values();
 
@@ -34,6 +37,7 @@ public final class RowBlock {
     private final long writer;
     private int stampAt;
     private int rows;
+    private int freeHeaders = Integer.MAX_VALUE;
     private long timestampMs;
     private int keyAt;
     private int keyLength;
@@ -98,7 +102,7 @@ public final class RowBlock {
     @SuppressWarnings("ArrayRecordComponent")
     public record Row(long timestampMs, byte @Nullable [] key, byte @Nullable [] value, List<RecordHeader> headers) {}
 
-    /** Returns the rows of a value, for tools. Null if it is not a valid block. */
+    /** Returns the rows of a value, for tools. Null if it is not a valid block, or has too many headers. */
     public static @Nullable List<Row> rowsOf(byte[] value, int at, int length) {
         try {
             RowBlock block = of(value, at, length);
@@ -109,6 +113,7 @@ public final class RowBlock {
     }
 
     private List<Row> copyRows() {
+        freeHeaders = MAX_COPIED_HEADERS;
         List<Row> copies = new ArrayList<>();
         while (nextRow()) {
             copies.add(new Row(timestampMs, copy(keyAt, keyLength), copy(valueAt, valueLength), headers));
@@ -152,6 +157,11 @@ public final class RowBlock {
     }
 
     private List<RecordHeader> readHeaders(int count) {
+        if (count > freeHeaders) {
+            throw new MalformedBatchException(
+                    "Expected at most " + freeHeaders + " further headers, but found " + count);
+        }
+        freeHeaders -= count;
         List<RecordHeader> read = new ArrayList<>();
         while (read.size() < count) {
             int nameLength = reader.readLength();

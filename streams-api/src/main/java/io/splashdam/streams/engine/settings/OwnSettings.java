@@ -76,7 +76,8 @@ final class OwnSettings extends SettingTable {
                 .means("Entries `NEW=OLD`, which let a store or repartition topic continue with the data that has"
                         + " another name. A refused start proposes them.");
         define("state.server.host.names", Type.LIST, "")
-                .means("Further [host names](authorization.md#http-endpoints) under which clients may reach the HTTP ports.");
+                .means(
+                        "Further [host names](authorization.md#http-endpoints) under which clients may reach the HTTP ports.");
         define("state.server.login.required", Type.BOOLEAN, true)
                 .means("If false, queries over HTTP need no login although the broker has users.");
 
