@@ -102,10 +102,10 @@ final class Screens implements AutoCloseable {
         try {
             User user = gate.admit(request);
             return request.isApi()
-                    ? routes.respond(request, user)
+                    ? user.timed(() -> routes.respond(request, user))
                     : assets.page(request.uri().getRawPath());
         } catch (Refusal refusal) {
-            return Page.error(refusal.status(), refusal.getMessage());
+            return refusal.toPage();
         }
     }
 

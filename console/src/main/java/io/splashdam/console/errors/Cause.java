@@ -20,7 +20,11 @@ record Cause(String exception, String message, String topic, String step, String
 
     static Cause of(Failure failure) {
         return new Cause(
-                plain(failure.exception()), plain(failure.pattern()), plain(failure.topic()), failure.step(), failure.obstacle());
+                plain(failure.exception()),
+                plain(failure.pattern()),
+                plain(failure.topic()),
+                failure.step(),
+                failure.obstacle());
     }
 
     /** JSON takes six characters for a control character, so forged headers could make the list too large for all users. */

@@ -7,6 +7,7 @@ import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.quota.QuotaType;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.console.http.Call;
 import io.splashdam.console.http.Permission;
@@ -71,8 +72,8 @@ public final class ErrorsApi implements Check, AutoCloseable {
     public void addTo(Routes routes) {
         routes.get("errors", this::list);
         routes.get("topics/{topic}/audience", this::audience);
-        routes.change("errors/{topic}/replay", call -> handle(call, true));
-        routes.change("errors/{topic}/dismiss", call -> handle(call, false));
+        routes.change("errors/{topic}/replay", call -> readers.inTurn(call.user(), () -> handle(call, true)));
+        routes.change("errors/{topic}/dismiss", call -> readers.inTurn(call.user(), () -> handle(call, false)));
     }
 
     @Override
@@ -98,6 +99,7 @@ public final class ErrorsApi implements Check, AutoCloseable {
     }
 
     private Errors list(Call call) {
+        letters.prefer(call.user());
         Snapshot snapshot = monitor.snapshot();
         // A running refresh may have an older snapshot, and less time.
         Waiting.atMost(MAX_WAIT_MS, List.of(refresh(snapshot, 0)));
@@ -148,7 +150,7 @@ public final class ErrorsApi implements Check, AutoCloseable {
                     topic,
                     selection,
                     cause -> isReplay
-                            ? Optional.of(replay(user, readers.open(topic), cause, selection, event))
+                            ? Optional.of(replay(user, readers.open(user, topic), cause, selection, event))
                             : Optional.empty());
             if (handled.count() > 0) {
                 user.audit(event.with("count", handled.count()).with("edited", selection.value() != null));
@@ -168,15 +170,16 @@ public final class ErrorsApi implements Check, AutoCloseable {
             throw Refusal.conflict(cause.obstacle());
         }
         String target = cause.step().isEmpty() ? cause.topic() : cause.step() + StepReplay.TOPIC_SUFFIX;
+        user.admit(QuotaType.PRODUCE, 0);
         event.with("to", target);
         user.require(AclOperation.WRITE, ResourceType.TOPIC, target);
         if (cause.step().isEmpty()) {
-            return new TopicReplay(broker, reader, durable(user, target), selection);
+            return new TopicReplay(broker, user, reader, durable(user, target), selection);
         }
         TopicImage changelog = StepReplay.changelogOf(cause.step(), broker, readers);
         user.require(AclOperation.READ, ResourceType.TOPIC, target);
         broker.client().createTopicIfAbsent(target, 1, StepReplay.SETTINGS);
-        return new StepReplay(broker, reader, durable(user, target), selection, changelog);
+        return new StepReplay(broker, user, reader, durable(user, target), selection, changelog);
     }
 
     /** Requires READ, because the comparison with a forged letter would reveal the content of a record. */

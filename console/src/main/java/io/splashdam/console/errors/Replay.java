@@ -2,6 +2,8 @@ package io.splashdam.console.errors;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.quota.QuotaType;
+import io.splashdam.console.http.User;
 import io.splashdam.console.messages.Content;
 import io.splashdam.console.messages.NewRecord;
 import io.splashdam.console.read.Readers;
@@ -23,6 +25,7 @@ abstract class Replay {
     final Broker broker;
     final TopicImage target;
     final Selection selection;
+    private final User user;
     private final TopicReader letters;
     private final Set<Letter.Origin> written = new HashSet<>();
     private final Map<String, Integer> refused = new TreeMap<>();
@@ -30,8 +33,9 @@ abstract class Replay {
     private long bytes;
     private @Nullable Position next;
 
-    Replay(Broker broker, TopicReader letters, TopicImage target, Selection selection) {
+    Replay(Broker broker, User user, TopicReader letters, TopicImage target, Selection selection) {
         this.broker = broker;
+        this.user = user;
         this.letters = letters;
         this.target = target;
         this.selection = selection;
@@ -54,7 +58,9 @@ abstract class Replay {
             if (record != null) {
                 transaction.append(target.name(), partition(letter), record);
                 written.add(letter.origin());
-                bytes += record.toBatch().remaining();
+                int size = record.toBatch().remaining();
+                bytes += size;
+                user.charge(QuotaType.PRODUCE, size);
             }
         }
     }

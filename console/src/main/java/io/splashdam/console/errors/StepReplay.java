@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.record.RecordHeader;
+import io.splashdam.console.http.User;
 import io.splashdam.console.messages.NewRecord;
 import io.splashdam.console.read.TopicReader;
 import java.util.ArrayList;
@@ -39,8 +40,14 @@ final class StepReplay extends Replay {
 
     private final TopicImage changelog;
 
-    StepReplay(Broker broker, TopicReader letters, TopicImage target, Selection selection, TopicImage changelog) {
-        super(broker, letters, target, selection);
+    StepReplay(
+            Broker broker,
+            User user,
+            TopicReader letters,
+            TopicImage target,
+            Selection selection,
+            TopicImage changelog) {
+        super(broker, user, letters, target, selection);
         this.changelog = changelog;
     }
 

@@ -2,7 +2,9 @@ package io.splashdam.console.errors;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.quota.QuotaType;
 import io.splashdam.broker.record.RowBlock;
+import io.splashdam.console.http.User;
 import io.splashdam.console.messages.NewRecord;
 import io.splashdam.console.read.BlockRows;
 import io.splashdam.console.read.Outcome;
@@ -23,10 +25,10 @@ final class TopicReplay extends Replay {
     private record Original(
             NewRecord record, Outcome outcome, @Nullable List<RowBlock.Row> rows) {}
 
-    TopicReplay(Broker broker, TopicReader letters, TopicImage target, Selection selection) {
-        super(broker, letters, target, selection);
+    TopicReplay(Broker broker, User user, TopicReader letters, TopicImage target, Selection selection) {
+        super(broker, user, letters, target, selection);
         // The pauses of the other reader cover the work of both.
-        this.originals = new TopicReader(broker, target, () -> {});
+        this.originals = new TopicReader(broker, target, read -> user.charge(QuotaType.FETCH, read));
     }
 
     @Override

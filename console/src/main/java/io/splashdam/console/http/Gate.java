@@ -25,13 +25,17 @@ public final class Gate {
     private final @Nullable Broker broker;
     private final AuditLog audit;
     private final Authorizer authorizer;
+    private final Quotas quotas;
 
     /** Without a broker, those who may read the metrics of the site may see everything. */
     public Gate(Site site, @Nullable Broker broker) {
         this.site = site;
         this.broker = broker;
+        quotas = new Quotas(broker == null ? null : broker.quotas());
         audit = broker == null ? new AuditLog(InstantSource.system()) : broker.audit();
-        authorizer = broker == null ? new Authorizer(BrokerConfig.of(Map.of()).authorizer(), () -> null, audit) : broker.authorizer();
+        authorizer = broker == null
+                ? new Authorizer(BrokerConfig.of(Map.of()).authorizer(), () -> null, audit)
+                : broker.authorizer();
     }
 
     /** Returns the user of a request, or throws a {@link Refusal}. May block while a password is checked. */
@@ -43,7 +47,7 @@ public final class Gate {
         if (!isPrivate && broker != null && broker.authentication().hasTls()) {
             throw Refusal.forbidden("The broker uses TLS, so other machines must open its console with https://.");
         }
-        return new User(logIn(request), audit, HttpGuard.isLocal(request.headers(), request.peer()), isPrivate);
+        return new User(logIn(request), audit, quotas, HttpGuard.isLocal(request.headers(), request.peer()), isPrivate);
     }
 
     private Permissions logIn(Request request) {

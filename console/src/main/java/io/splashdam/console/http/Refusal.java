@@ -8,11 +8,17 @@ public final class Refusal extends RuntimeException {
     private static final int MAX_CHARS = 1_000;
 
     private final int status;
+    private final long retryAfterSeconds;
 
     /** Creates a refusal with a status of HTTP. */
     public Refusal(int status, String message) {
+        this(status, message, 0);
+    }
+
+    Refusal(int status, String message, long retryAfterSeconds) {
         super(message.length() > MAX_CHARS ? message.substring(0, MAX_CHARS) + "…" : message, null, false, false);
         this.status = status;
+        this.retryAfterSeconds = retryAfterSeconds;
     }
 
     /** Returns the refusal of invalid input. */
@@ -38,6 +44,10 @@ public final class Refusal extends RuntimeException {
     /** Returns the refusal of something that may succeed later. */
     public static Refusal unavailable(String message) {
         return new Refusal(Page.UNAVAILABLE, message);
+    }
+
+    public Page toPage() {
+        return Page.error(status, getMessage()).withRetryAfter(retryAfterSeconds);
     }
 
     public int status() {

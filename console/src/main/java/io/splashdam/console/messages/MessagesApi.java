@@ -2,6 +2,7 @@ package io.splashdam.console.messages;
 
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.quota.QuotaType;
 import io.splashdam.console.filter.Format;
 import io.splashdam.console.http.Call;
 import io.splashdam.console.http.Permission;
@@ -13,6 +14,7 @@ import io.splashdam.console.search.Search;
 import io.splashdam.console.watch.Monitor;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the routes that read messages. Thread-safe. */
@@ -48,14 +50,18 @@ public final class MessagesApi {
         SearchRequest request = call.body(SearchRequest.class);
         request.check(topic);
         return readers.with(
+                call.user(),
                 topic,
                 reader -> SearchRequest.orRefuse(() -> {
+                    BooleanSupplier hasTime = Readers.timer(SLICE_MS);
                     var rows = new Rows(request);
                     var search = new Search(topic, reader, request.query());
                     String after = select(search, topic, request).orElse(null);
                     List<Search.Match> matches = request.positions() != null
                             ? request.positions()
-                            : search.run(request.maxMatches(), Readers.timer(SLICE_MS));
+                            : search.run(
+                                    request.maxMatches(),
+                                    () -> hasTime.getAsBoolean() && call.user().charge(QuotaType.FETCH, 0));
                     return new Found(
                             rows.read(reader, matches, search::report), rows.columns(), search.progress(), after);
                 }));
@@ -83,6 +89,7 @@ public final class MessagesApi {
         Format keyFormat = Content.formatNamed(call.text("keyFormat"));
         Format valueFormat = Content.formatNamed(call.text("valueFormat"));
         Message message = readers.find(
+                call.user(),
                 topic,
                 partition,
                 offset,

@@ -4,6 +4,7 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.quota.QuotaType;
 import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.console.http.Call;
 import io.splashdam.console.http.Refusal;
@@ -11,6 +12,7 @@ import io.splashdam.console.http.Routes;
 import io.splashdam.console.http.User;
 import io.splashdam.console.http.Waiting;
 import io.splashdam.console.read.Readers;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -68,8 +70,8 @@ public final class ProduceApi {
         Republish request = call.body(Republish.class);
         TopicImage to = readers.topic(call.user(), AclOperation.WRITE, request.to());
         int partition = SearchRequest.partition(from, request.partition());
-        NewRecord original =
-                readers.find(from, partition, request.offset(), (record, outcome) -> NewRecord.copyOf(record));
+        NewRecord original = readers.find(
+                call.user(), from, partition, request.offset(), (record, outcome) -> NewRecord.copyOf(record));
         var copy = new NewRecord(broker.clock().millis(), original.key(), original.value(), original.headers());
         EventLine event = EventLine.of("message.republished")
                 .with("from", from.name() + "-" + partition + "@" + request.offset());
@@ -85,9 +87,11 @@ public final class ProduceApi {
         if (!broker.image().partition(topic, partition).isOnline()) {
             throw Refusal.unavailable("Partition " + partition + " of " + topic.name() + " is offline.");
         }
+        ByteBuffer batch = record.toBatch();
+        user.admit(QuotaType.PRODUCE, batch.remaining());
         // An append that has failed or takes too long may still take effect, so it is audited too.
         CompletableFuture<Long> appended = broker.client()
-                .appendAsync(topic.name(), partition, record.toBatch())
+                .appendAsync(topic.name(), partition, batch)
                 .whenCompleteAsync(
                         (offset, failure) -> user.audit(event.with("partition", topic.name() + "-" + partition)
                                 .with("offset", failure == null ? offset : "unknown")));

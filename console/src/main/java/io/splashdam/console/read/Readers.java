@@ -4,21 +4,26 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.quota.QuotaType;
 import io.splashdam.broker.record.RecordView;
 import io.splashdam.console.http.Refusal;
 import io.splashdam.console.http.User;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 
 /** Limits the requests that read records: their number, and with it their memory, and their CPU time. Thread-safe. */
 public final class Readers {
     private static final int MAX_ACTIVE = 2;
-    private static final long MAX_WAIT_MS = 1_000;
+    private static final long MAX_WAIT_MS = 5_000;
 
     /** A thread of the broker that wakes up on the same core may have to wait this long. */
     private static final long WORK_NS = 250_000;
@@ -27,7 +32,9 @@ public final class Readers {
     private static final long MAX_REST_NS = 50_000_000;
 
     private final Broker broker;
-    private final Semaphore permits = new Semaphore(MAX_ACTIVE, true);
+
+    /** The users who are reading. Changed with the lock of this object. */
+    private final Set<Owner> active = ConcurrentHashMap.newKeySet();
 
     /** Creates the limits of a node. */
     public Readers(Broker broker) {
@@ -50,51 +57,78 @@ public final class Readers {
         return topic;
     }
 
-    /** Runs the work of a request, or refuses it if too many others are reading. */
-    public <T> T with(TopicImage topic, Function<TopicReader, T> work) {
-        if (!acquire()) {
+    /** Runs the work of a request within the quota of its user, or refuses it if too many others are reading. */
+    public <T> T with(User user, TopicImage topic, Function<TopicReader, T> work) {
+        try {
+            return inTurn(user, () -> work.apply(open(user, topic)));
+        } catch (UnavailableException e) {
+            throw Refusal.unavailable("Cannot read " + topic.name() + ": " + e.reason() + ".");
+        }
+    }
+
+    /** Runs one request of a user at a time, so that slow ones leave room for other users. */
+    public <T> T inTurn(User user, Supplier<T> work) {
+        Owner owner = user.caller().owner();
+        if (!acquire(owner)) {
             throw Refusal.unavailable("Too many searches are running, so try again.");
         }
         try {
-            return work.apply(open(topic));
-        } catch (UnavailableException e) {
-            throw Refusal.unavailable("Cannot read " + topic.name() + ": " + e.reason() + ".");
+            user.admit(QuotaType.FETCH, 0);
+            return work.get();
         } finally {
-            permits.release();
+            release(owner);
         }
     }
 
     /** Converts one record, or refuses the request if it does not exist. */
-    public <T> T find(TopicImage topic, int partition, long offset, BiFunction<RecordView, Outcome, T> convert) {
-        return with(topic, reader -> Optional.ofNullable(reader.find(partition, offset, convert)))
+    public <T> T find(
+            User user, TopicImage topic, int partition, long offset, BiFunction<RecordView, Outcome, T> convert) {
+        return with(user, topic, reader -> Optional.ofNullable(reader.find(partition, offset, convert)))
                 .orElseThrow(() -> Refusal.notFound("Partition " + partition + " has no message at offset " + offset
                         + "; it may have been deleted."));
     }
 
-    private boolean acquire() {
+    private synchronized boolean acquire(Owner owner) {
         try {
-            return permits.tryAcquire(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
+            BooleanSupplier hasTime = timer(MAX_WAIT_MS);
+            while (active.size() == MAX_ACTIVE || active.contains(owner)) {
+                if (!hasTime.getAsBoolean()) {
+                    return false;
+                }
+                wait(MAX_WAIT_MS / 10);
+            }
+            return active.add(owner);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    /** Returns a reader for a caller that limits its own concurrency. */
+    private synchronized void release(Owner owner) {
+        active.remove(owner);
+        notifyAll();
+    }
+
+    /** Returns a reader for the console's own work, whose caller limits its concurrency. */
     public TopicReader open(TopicImage topic) {
         return new TopicReader(broker, topic, new Rest());
     }
 
+    /** Returns a reader whose batches count for the quota of a user. Must be used {@link #inTurn}. */
+    public TopicReader open(User user, TopicImage topic) {
+        return new TopicReader(broker, topic, new Rest().andThen(bytes -> user.charge(QuotaType.FETCH, bytes)));
+    }
+
     /** Pauses a reader, so that all requests together use at most half a core. */
-    private final class Rest implements Runnable {
+    private final class Rest implements IntConsumer {
         private long resumedNs = System.nanoTime();
 
         @Override
-        public void run() {
+        public void accept(int bytes) {
             long workedNs = System.nanoTime() - resumedNs;
             if (workedNs >= WORK_NS) {
-                int active = Math.max(1, MAX_ACTIVE - permits.availablePermits());
-                LockSupport.parkNanos(Math.min(MAX_REST_NS, workedNs) * (2 * active - 1));
+                int readers = Math.max(1, active.size());
+                LockSupport.parkNanos(Math.min(MAX_REST_NS, workedNs) * (2 * readers - 1));
                 resumedNs = System.nanoTime();
             }
         }

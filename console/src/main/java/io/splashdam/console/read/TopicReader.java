@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of a topic. Methods throw {@link UnavailableException} if a partition has no usable leader. */
@@ -25,7 +26,7 @@ public final class TopicReader {
             + " MB that the console reads with this heap; splashdam consume reads it";
 
     private final LeaderLogs logs;
-    private final Runnable rest;
+    private final IntConsumer rest;
     private final BatchView batch = new BatchView();
     private final RecordCursor cursor = new RecordCursor(LeaderLogs.MAX_BATCH_BYTES);
 
@@ -47,8 +48,8 @@ public final class TopicReader {
         }
     }
 
-    /** Creates a reader that calls {@code rest} after each batch, and within large ones. */
-    public TopicReader(Broker broker, TopicImage topic, Runnable rest) {
+    /** Creates a reader that calls {@code rest} with the size of each batch that it has read, and with 0 within large ones. */
+    public TopicReader(Broker broker, TopicImage topic, IntConsumer rest) {
         this.logs = new LeaderLogs(broker, topic);
         this.rest = rest;
     }
@@ -143,7 +144,7 @@ public final class TopicReader {
                 visit(partition, position, to, outcome(isStable, aborted), visitor);
             }
             position = batch.nextOffset();
-            rest.run();
+            rest.accept(batch.sizeBytes());
         }
         return position;
     }
@@ -171,7 +172,7 @@ public final class TopicReader {
                     visitor.onRecord(cursor.record(), outcome);
                     next = cursor.record().offset() + 1;
                     if (next % REST_OFFSETS == 0) {
-                        rest.run();
+                        rest.accept(0);
                     }
                 }
             }

@@ -75,7 +75,12 @@ public final class Stores {
         }
         Request request = call.request();
         pages(application)
-                .map(pages -> HttpGuard.checkLogin(pages.readers(), "READ on the group " + application, request.headers(), request.peer(), request.isTls()))
+                .map(pages -> HttpGuard.checkLogin(
+                        pages.readers(),
+                        "READ on the group " + application,
+                        request.headers(),
+                        request.peer(),
+                        request.isTls()))
                 .ifPresent(refusal -> {
                     throw new Refusal(refusal.status(), refusal.message() + ".");
                 });

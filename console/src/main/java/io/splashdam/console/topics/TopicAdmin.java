@@ -12,6 +12,7 @@ import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.quota.QuotaType;
 import io.splashdam.console.http.Refusal;
 import io.splashdam.console.http.User;
 import io.splashdam.console.http.Waiting;
@@ -52,8 +53,16 @@ record TopicAdmin(Broker broker) {
                 Objects.requireNonNullElse(wanted.settings(), Map.of()));
         EventLine event =
                 EventLine.of("admin.changed").with("request", "CreateTopics").with("target", wanted.name());
-        await(user, event, broker.topics().onBehalfOf(user.caller()).create(topic, false));
-        return new Created(wanted.name(), broker.topics().partitionsOf(topic));
+        int partitions = broker.topics().partitionsOf(topic);
+        user.admit(QuotaType.MUTATION, 0);
+        await(
+                user,
+                event,
+                broker.topics().onBehalfOf(user.caller()).create(topic, false).thenApply(outcome -> {
+                    user.charge(QuotaType.MUTATION, outcome.isDone() ? partitions : 0);
+                    return outcome;
+                }));
+        return new Created(wanted.name(), partitions);
     }
 
     Settings settings(User user, String topic) {

@@ -58,7 +58,7 @@ class SearchTest {
 
     private Search slice(Query query) {
         TopicImage topic = node.broker().image().topic("t");
-        return new Search(topic, new TopicReader(node.broker(), topic, () -> {}), query);
+        return new Search(topic, new TopicReader(node.broker(), topic, bytes -> {}), query);
     }
 
     /** Runs slices of a single window, which is the worst case for the cursor. */

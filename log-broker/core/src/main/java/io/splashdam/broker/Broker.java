@@ -32,6 +32,7 @@ import io.splashdam.broker.log.recovery.RecoveryReport;
 import io.splashdam.broker.metrics.ProducerTraffic;
 import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.Partitions;
+import io.splashdam.broker.quota.ClientQuotas;
 import io.splashdam.broker.ring.Ring;
 import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.telemetry.RemoteReports;
@@ -83,6 +84,7 @@ public final class Broker implements AutoCloseable {
     private final BrokerSecurity security;
     private final @Nullable Peers peers;
     private final ProducerTraffic producerTraffic = new ProducerTraffic();
+    private final ClientQuotas quotas;
     private volatile ClusterImage image;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile boolean isAbandoned;
@@ -119,6 +121,7 @@ public final class Broker implements AutoCloseable {
         recoveryReport = startup.recoverLogs(directory, loaded);
         monitoring.onRecovered(recoveryReport, descriptors);
 
+        quotas = new ClientQuotas(config().quota(), () -> image.security(), () -> System.nanoTime() / 1_000_000);
         budgets = startup.budgets();
         metadataMemory = startup.startLimits(controller, this::image, monitoring);
         ring = startup.startRing(directory);
@@ -308,6 +311,11 @@ public final class Broker implements AutoCloseable {
     /** Returns the limits on the state that clients create. */
     public Budgets budgets() {
         return budgets;
+    }
+
+    /** Returns the usage of quotas, which all listeners and the console share. */
+    public ClientQuotas quotas() {
+        return quotas;
     }
 
     /** Returns the operations on the dynamic settings of brokers. */

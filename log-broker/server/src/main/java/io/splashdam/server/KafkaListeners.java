@@ -10,7 +10,6 @@ import io.splashdam.broker.config.NetworkConfig;
 import io.splashdam.broker.config.NetworkConfig.Limits;
 import io.splashdam.broker.config.SecurityProtocol;
 import io.splashdam.broker.observe.EventLine;
-import io.splashdam.broker.quota.ClientQuotas;
 import io.splashdam.broker.quota.ConnectionRates;
 import io.splashdam.server.api.ApiRouter;
 import io.splashdam.server.api.FetchSessions;
@@ -37,7 +36,7 @@ public final class KafkaListeners implements ListenerFactory {
     private @Nullable SharedResources shared;
 
     /** The limits and fetch sessions that all listeners of a broker share. */
-    private record SharedResources(SharedLimits limits, FetchSessions fetchSessions, ClientQuotas quotas) {}
+    private record SharedResources(SharedLimits limits, FetchSessions fetchSessions) {}
 
     @Override
     public Listener listen(Broker broker, ListenerConfig listener) throws IOException {
@@ -48,7 +47,7 @@ public final class KafkaListeners implements ListenerFactory {
         // client knows the port yet.
         var node = new AtomicReference<>(node(broker, listener, port));
         ApiRouter router = new ApiRouter(
-                broker, listener.name(), node::get, common.fetchSessions(), common.quotas(), watch(broker));
+                broker, listener.name(), node::get, common.fetchSessions(), broker.quotas(), watch(broker));
         NetworkConfig network = broker.config().network();
         SecurityProtocol protocol = broker.config().authentication().protocol(listener.name());
         FrameHandler handler = protocol == SecurityProtocol.PLAINTEXT
@@ -92,10 +91,8 @@ public final class KafkaListeners implements ListenerFactory {
                             changed.network().limits().maxConnections(),
                             changed.network().limits().maxConnectionsPerIp()));
             limitNewConnections(broker, limits);
-            var quotas = new ClientQuotas(
-                    broker.config().quota(), () -> broker.image().security(), KafkaListeners::nowMs);
-            broker.metrics().add(quotas::writeTo);
-            common = new SharedResources(limits, sessions, quotas);
+            broker.metrics().add(broker.quotas()::writeTo);
+            common = new SharedResources(limits, sessions);
             shared = common;
         }
         return common;

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState, useSession } from './ui.js'
 import { withParams } from './route.js'
 
 const API = new URL('api/', location.origin + location.pathname)
+const MAX_THROTTLE_SECONDS = 10
 
 async function request(path, options) {
   let response, body
@@ -11,6 +12,12 @@ async function request(path, options) {
     body = await response.json()
   } catch (error) {
     throw error.name === 'AbortError' ? error : Object.assign(new Error('The node does not respond.'), { status: 0 })
+  }
+  // A request above a quota has changed nothing, so it can be repeated.
+  const seconds = Number(response.headers.get('Retry-After'))
+  if (response.status === 429 && seconds <= MAX_THROTTLE_SECONDS) {
+    await new Promise(resolve => setTimeout(resolve, seconds * 1000))
+    return request(path, options)
   }
   if (!response.ok) throw Object.assign(new Error(body.error), { status: response.status })
   return body
