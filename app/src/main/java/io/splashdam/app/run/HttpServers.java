@@ -27,7 +27,9 @@ final class HttpServers implements AutoCloseable {
     void open(PipelineDefinition definition, Pipeline pipeline, LogClient logClient) {
         PipelineSettings settings = definition.settings();
         List<PipelineApplication> applications = definition.parts().applications();
-        StreamsConfig first = applications.isEmpty() ? withoutApplications(definition) : applications.get(0).config();
+        StreamsConfig first = applications.isEmpty()
+                ? withoutApplications(definition)
+                : applications.get(0).config();
         StreamsConfig config = applications.size() > 1 ? first.with("application.id", definition.id()) : first;
         LogClient connection =
                 logClient.withSettings(applications.isEmpty() ? definition.clientSettings() : first.originals());

@@ -25,7 +25,8 @@ import java.util.function.Supplier;
  * @param administrators who may use the REST API
  * @param hostNames the names of the broker in this process
  */
-public record WorkerPlace(String bootstrap, Map<String, ?> client, String name, HttpUsers administrators, List<String> hostNames) {
+public record WorkerPlace(
+        String bootstrap, Map<String, ?> client, String name, HttpUsers administrators, List<String> hostNames) {
     /**
      * Describes the broker of this process. The worker logs in as the node, or as the administrator of a single broker.
      *
@@ -38,11 +39,19 @@ public record WorkerPlace(String bootstrap, Map<String, ?> client, String name, 
         List<String> hostNames = HttpGuard.of(broker.config()).hostNames();
         if (broker.controlPlane() != null) {
             return new WorkerPlace(
-                    broker.client().bootstrapServers(), broker.client().clientSettings(), name, administrators, hostNames);
+                    broker.client().bootstrapServers(),
+                    broker.client().clientSettings(),
+                    name,
+                    administrators,
+                    hostNames);
         }
         Path login = data.resolve(SecurityDirectory.NAME).resolve("client.properties");
         return new WorkerPlace(
-                address.get(), Files.exists(login) ? PropertiesFile.read(login, "") : Map.of(), name, administrators, hostNames);
+                address.get(),
+                Files.exists(login) ? PropertiesFile.read(login, "") : Map.of(),
+                name,
+                administrators,
+                hostNames);
     }
 
     /** Describes a cluster in other processes, which checks the logins of the REST API. */
@@ -54,7 +63,8 @@ public record WorkerPlace(String bootstrap, Map<String, ?> client, String name, 
                     bootstrap,
                     client,
                     settings.nameByAddress(),
-                    settings.requiresLogin() ? ClusterUsers.administrators(login) : HttpUsers.EVERYONE, List.of());
+                    settings.requiresLogin() ? ClusterUsers.administrators(login) : HttpUsers.EVERYONE,
+                    List.of());
         } catch (StartFailure e) {
             throw CommandFailure.usage(
                     "the passwords of the REST API cannot be checked, because the worker uses neither PLAIN nor SCRAM",

@@ -35,7 +35,8 @@ public final class NodeConsole implements AutoCloseable {
         var security =
                 new BrokerSecurity(authentication, new Authorizer(config.authorizer(), () -> null, audit), audit);
         status = new BrokerStatus(supervisor, waitingFor);
-        Site site = Site.ofBroker(HttpGuard.of(config), security.monitors(), BrokerMonitoring.metricsOf(config, status), status::health);
+        Site site = Site.ofBroker(
+                HttpGuard.of(config), security.monitors(), BrokerMonitoring.metricsOf(config, status), status::health);
         server = BrokerMonitoring.serve(site, config);
     }
 

@@ -54,7 +54,8 @@ public record HttpGuard(String setting, List<String> hostNames) {
     public static HttpGuard of(BrokerConfig config) {
         return new HttpGuard("console.host.names", config.console().hostNames())
                 .withHosts(config.network().listeners().stream()
-                        .flatMap(each -> Stream.of(each.bind().host(), each.advertised().host()))
+                        .flatMap(each ->
+                                Stream.of(each.bind().host(), each.advertised().host()))
                         .toList());
     }
 
@@ -84,9 +85,10 @@ public record HttpGuard(String setting, List<String> hostNames) {
                             + setting);
         }
         String origin = headers.apply("Origin");
-        boolean isForeign =
-                (origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(host))
-                        || (!mayBeLinked && String.valueOf(headers.apply("Sec-Fetch-Site")).endsWith("-site"));
+        boolean isForeign = (origin != null
+                        && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(host))
+                || (!mayBeLinked
+                        && String.valueOf(headers.apply("Sec-Fetch-Site")).endsWith("-site"));
         return isForeign ? new Refusal(FORBIDDEN, "Requests of other web sites are refused") : null;
     }
 

@@ -45,7 +45,8 @@ public final class Pages {
         HttpGuard.Refusal foreign = guard.checkSite(request.headers(), !request.isApi());
         if (request.isProbe()) {
             // Probes answer everyone. They hide their details from other web sites, and if needed from other machines.
-            boolean isTrusted = request.peer().isLoopbackAddress() || !site.monitors().isSecured();
+            boolean isTrusted =
+                    request.peer().isLoopbackAddress() || !site.monitors().isSecured();
             Probes probes = new Probes(site, foreign == null && isTrusted);
             return path.contains("health") ? probes.health() : probes.ready();
         }

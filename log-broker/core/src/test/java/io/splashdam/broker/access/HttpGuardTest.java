@@ -45,9 +45,11 @@ class HttpGuardTest {
             }
         };
         Map<String, String> headers = Map.of("Authorization", "Basic YTpi");
-        assertThat(HttpGuard.checkLogin(anyLogin, "", headers::get, IpLiteral.parse("10.0.0.1"), false).status())
+        assertThat(HttpGuard.checkLogin(anyLogin, "", headers::get, IpLiteral.parse("10.0.0.1"), false)
+                        .status())
                 .isEqualTo(403);
-        assertThat(HttpGuard.checkLogin(anyLogin, "", headers::get, IpLiteral.parse("10.0.0.1"), true)).isNull();
+        assertThat(HttpGuard.checkLogin(anyLogin, "", headers::get, IpLiteral.parse("10.0.0.1"), true))
+                .isNull();
         assertThat(HttpGuard.checkLogin(anyLogin, "", Map.of("Authorization", "Basic !")::get, LOOPBACK, false)
                         .status())
                 .isEqualTo(401);

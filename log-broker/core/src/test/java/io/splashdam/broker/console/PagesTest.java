@@ -40,8 +40,10 @@ class PagesTest {
         assertThat(status(console, "127.0.0.1", "rebound.example:80")).isEqualTo(Page.FORBIDDEN);
         assertThat(status(console, "192.0.2.1", "broker:80")).isEqualTo(Page.FORBIDDEN);
         assertThat(status(console, "127.0.0.1", "broker:80")).isEqualTo(Page.FORBIDDEN);
-        assertThat(status(console.withoutComponents(GUARD), "192.0.2.1", "broker:80")).isEqualTo(Page.OK);
-        assertThat(status(console.withoutComponents(GUARD), "192.0.2.1", "rebound.example:80")).isEqualTo(Page.FORBIDDEN);
+        assertThat(status(console.withoutComponents(GUARD), "192.0.2.1", "broker:80"))
+                .isEqualTo(Page.OK);
+        assertThat(status(console.withoutComponents(GUARD), "192.0.2.1", "rebound.example:80"))
+                .isEqualTo(Page.FORBIDDEN);
     }
 
     private static int status(Site site, String peer, String host) throws UnknownHostException {
