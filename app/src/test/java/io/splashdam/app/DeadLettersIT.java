@@ -1,8 +1,8 @@
 package io.splashdam.app;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
@@ -288,7 +288,10 @@ class DeadLettersIT {
             letter.headers()
                     .add("__streams.errors.exception", value)
                     .add("splashdam.retry.origin", value)
-                    .add("splashdam.retry.step", ("shop-charge-store/2/" + Embedded.on(broker).topicId("shop-charge-store-changelog")).getBytes(UTF_8));
+                    .add(
+                            "splashdam.retry.step",
+                            ("shop-charge-store/2/" + Embedded.on(broker).topicId("shop-charge-store-changelog"))
+                                    .getBytes(UTF_8));
             var unused = producer.send(letter);
         }
         awaitLetters(1);

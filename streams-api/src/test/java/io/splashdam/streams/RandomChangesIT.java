@@ -1,12 +1,12 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.errors.StreamsException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.state.StateException;
 import io.splashdam.streams.RandomOperator.Kind;
 import io.splashdam.streams.RandomOperator.Option;
 import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Watermarks;

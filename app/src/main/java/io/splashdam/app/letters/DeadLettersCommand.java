@@ -205,7 +205,10 @@ public final class DeadLettersCommand implements Callable<Integer> {
         var table = new Table("TOPIC", "ERROR", "LETTERS", "REPLAYS TO", "CAUSE");
         rows.forEach(row -> table.row(row.topic, row.error, row.letters, row.replaysTo, row.cause));
         table.print(terminal.out());
-        warn(rows.isEmpty() ? "The console at " + address + " has no open dead letters; --console selects another one." : "");
+        warn(
+                rows.isEmpty()
+                        ? "The console at " + address + " has no open dead letters; --console selects another one."
+                        : "");
         if (action.replay != null) {
             warn(
                     "All readers of a topic receive its letters again; of a retry, only that step does. The letters keep their"

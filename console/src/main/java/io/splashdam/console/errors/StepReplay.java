@@ -1,21 +1,21 @@
 package io.splashdam.console.errors;
 
-import io.splashdam.console.http.Refusal;
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.splashdam.console.read.Readers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.record.RecordHeader;
+import io.splashdam.console.http.Refusal;
 import io.splashdam.console.http.User;
 import io.splashdam.console.messages.NewRecord;
+import io.splashdam.console.read.Readers;
 import io.splashdam.console.read.TopicReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Returns dead letters to the {@code retry} that has written them, through a topic that its tasks read (ADR 103). */
@@ -61,7 +61,8 @@ final class StepReplay extends Replay {
             isGivenUp |= definitions != null && isGivenUp(step.substring(at + 1), readers.open(definitions));
         }
         if (changelog == null || isGivenUp) {
-            throw Refusal.conflict("No application has the retry with the store " + step + " any more. Restore its name in the topology, or dismiss the letters.");
+            throw Refusal.conflict("No application has the retry with the store " + step
+                    + " any more. Restore its name in the topology, or dismiss the letters.");
         }
         return changelog;
     }
@@ -88,8 +89,11 @@ final class StepReplay extends Replay {
         String task = letter.originalPartition() + "/" + changelog.id();
         byte[] step = (letter.cause().step() + "/" + task).getBytes(UTF_8);
         if (letter.originalPartition() >= changelog.partitions()
-                || dead.headers().stream().noneMatch(header -> header.key().equals(Failure.STEP) && Arrays.equals(header.value(), step))) {
-            return refuse("The application has been reset since, so it has probably processed the record again. Dismiss the letter.");
+                || dead.headers().stream()
+                        .noneMatch(
+                                header -> header.key().equals(Failure.STEP) && Arrays.equals(header.value(), step))) {
+            return refuse(
+                    "The application has been reset since, so it has probably processed the record again. Dismiss the letter.");
         }
         byte[] value = value(dead);
         List<RecordHeader> headers = new ArrayList<>();

@@ -197,7 +197,9 @@ class ErrorsIT {
                             () -> assertThat(api.get("overview").body())
                                     .contains(
                                             "The last failure was java.io.UncheckedIOException from java.net.ConnectException"));
-            assertThat(api.get("streams/checkout/stores/KSTREAM-RETRY-0000000001-store").error(400)).contains("wait to be forwarded");
+            assertThat(api.get("streams/checkout/stores/KSTREAM-RETRY-0000000001-store")
+                            .error(400))
+                    .contains("wait to be forwarded");
             try (Browser browser = Browser.open(api.console(), "streams/checkout?step=node:KSTREAM-RETRY-0000000001")) {
                 browser.see("In flight").see("ConnectException");
             }

@@ -102,8 +102,14 @@ final class RequestRouter {
                     "There is no store " + name + ". The stores are "
                             + new TreeSet<>(app.topology().storeNames()));
         }
-        if (app.topology().storeSpec(name).filter(spec -> app.topology().storeSerdes(name).isBuffer(spec.shape())).isPresent()) {
-            throw new QueryFailure(Page.BAD_REQUEST, "The store " + name + " holds records that wait to be forwarded, in an internal format that cannot be queried");
+        if (app.topology()
+                .storeSpec(name)
+                .filter(spec -> app.topology().storeSerdes(name).isBuffer(spec.shape()))
+                .isPresent()) {
+            throw new QueryFailure(
+                    Page.BAD_REQUEST,
+                    "The store " + name
+                            + " holds records that wait to be forwarded, in an internal format that cannot be queried");
         }
         if (!app.state().isRunningOrRebalancing()) {
             throw new QueryFailure(

@@ -1,13 +1,13 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
-import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.runtime.EndOffsetCheck;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.OpenCallsCheck;
 import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
+import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -73,7 +73,8 @@ public record CatchUp(Lifecycle app) {
     private static boolean mayTakeReplays(ProcessorTopology resolved) {
         return resolved.subTopologies().stream()
                 .flatMap(part -> part.nodes().stream())
-                .anyMatch(node -> node instanceof ProcessorNode processor && processor.operator().orderUse() == OrderUse.DELAYS);
+                .anyMatch(node -> node instanceof ProcessorNode processor
+                        && processor.operator().orderUse() == OrderUse.DELAYS);
     }
 
     /** Returns true if the records of a sub-topology can return to it through topics. */

@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.async;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.metrics.CallMeter;
@@ -30,6 +28,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replaces each value with the result of an asynchronous call, and holds the record until the result arrives.
@@ -211,7 +211,11 @@ public final class AsyncOperator implements DeferringOperator {
         Call oldest = open.isEmpty() ? null : open.iterator().next();
         if (oldest != null && nowMs - Math.max(oldest.beganMs, warnedMs) >= OVERDUE_MS) {
             warnedMs = nowMs;
-            log.warn("{} has a call that has been open for {} s: {}", label, (nowMs - oldest.beganMs) / 1000, oldest.describe());
+            log.warn(
+                    "{} has a call that has been open for {} s: {}",
+                    label,
+                    (nowMs - oldest.beganMs) / 1000,
+                    oldest.describe());
         }
     }
 

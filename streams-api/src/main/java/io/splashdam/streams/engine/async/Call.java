@@ -91,7 +91,8 @@ final class Call implements CallMeter.OpenCall {
     public String describe() {
         Origin origin = row.origin();
         String id = origin == null ? null : origin.id();
-        return (id != null ? id : "a record with the timestamp " + row.timestampMs()) + ", attempt " + attempts + (isAwaited ? "; all later records wait for it, because a later operator observes their order" : "");
+        return (id != null ? id : "a record with the timestamp " + row.timestampMs()) + ", attempt " + attempts
+                + (isAwaited ? "; all later records wait for it, because a later operator observes their order" : "");
     }
 
     /** Returns the record as it has arrived. */

@@ -168,8 +168,8 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
             // The check of changes protects the name of a store only if that has data.
             save(cursor());
         }
-        output.forwardToExcluded(in.withHeaders(
-                Attempts.ofDeadLetter(DeadLetter.headers(place, cause), step + "/" + key, in)));
+        output.forwardToExcluded(
+                in.withHeaders(Attempts.ofDeadLetter(DeadLetter.headers(place, cause), step + "/" + key, in)));
     }
 
     @Override

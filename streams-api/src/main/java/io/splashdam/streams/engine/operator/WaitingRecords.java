@@ -1,13 +1,11 @@
 package io.splashdam.streams.engine.operator;
 
-import java.util.function.Supplier;
-import java.util.function.LongFunction;
-import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.errors.TopologyException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -19,6 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -232,7 +232,13 @@ public final class WaitingRecords {
         var format = new WaitingFormat(new WaitingFormat.Side(null, null), new WaitingFormat.Side(null, null));
         LongFunction<Row> row = timeMs -> new Row(Field.NULL, Field.NULL, timeMs, List.of(), null);
         for (TaskClock.PassedTime time : clock.passedTimes()) {
-            Place place = place(TIME + "of " + time.name() + task, layout, null, format, true, last -> time.resume().accept(last.timestampMs()));
+            Place place = place(
+                    TIME + "of " + time.name() + task,
+                    layout,
+                    null,
+                    format,
+                    true,
+                    last -> time.resume().accept(last.timestampMs()));
             passedTimes.add(() -> place.add(row.apply(time.read().getAsLong())));
         }
         for (TaskClock.Stage stage : clock.laterStages()) {

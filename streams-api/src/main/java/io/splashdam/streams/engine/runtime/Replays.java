@@ -1,8 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
-import org.apache.kafka.common.errors.AuthorizationException;
-import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.ReplayTarget.Cursor;
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -86,11 +86,13 @@ final class Replays {
     }
 
     private void beginRequest(Executor reader) {
-        Set<Cursor> cursors =
-                targets.stream().map(ReplayTarget::cursor).collect(Collectors.toSet());
+        Set<Cursor> cursors = targets.stream().map(ReplayTarget::cursor).collect(Collectors.toSet());
         request = CompletableFuture.supplyAsync(() -> readAll(cursors), reader);
         var unused = request.thenAccept(response -> {
- if (response.isComplete()) { wakeup.run(); } });
+            if (response.isComplete()) {
+                wakeup.run();
+            }
+        });
         requests++;
     }
 
@@ -98,8 +100,7 @@ final class Replays {
     BooleanSupplier check() {
         long before = requests;
         return () -> targets.isEmpty()
-                || (hasFoundNothingSince(before)
-                        && targets.stream().noneMatch(ReplayTarget::hasDueRecords));
+                || (hasFoundNothingSince(before) && targets.stream().noneMatch(ReplayTarget::hasDueRecords));
     }
 
     /** Makes its own requests, because a paused thread does not poll. */
@@ -154,10 +155,7 @@ final class Replays {
             long from = Math.max(offset, reader.beginningOffset());
             var letters = new Letters();
             long next = from < reader.endOffset() ? reader.read(from, letters) : from;
-            return next <= offset
-                    ? null
-                    : new Page(letters.byKey,
-                            new Cursor(cursor.step(), topicId, next));
+            return next <= offset ? null : new Page(letters.byKey, new Cursor(cursor.step(), topicId, next));
         }
     }
 

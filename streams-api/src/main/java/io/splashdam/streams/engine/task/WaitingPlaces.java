@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
@@ -11,6 +10,7 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
 import io.splashdam.streams.engine.time.CallStages;
 import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -54,7 +54,10 @@ final class WaitingPlaces {
     }
 
     void addClock(TaskClock clock) {
-        environment.order().waiting().addClock(clock, " in task " + task, layoutOfEdges, !environment.commitsEachRecord() && !hasExpiry);
+        environment
+                .order()
+                .waiting()
+                .addClock(clock, " in task " + task, layoutOfEdges, !environment.commitsEachRecord() && !hasExpiry);
     }
 
     /** Implements {@link OperatorContext#callPlace}. */

@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.time;
 
-import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
 import io.splashdam.streams.engine.time.Sequencer.DelayedHold;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -16,6 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -171,13 +171,17 @@ public final class TaskClock {
 
     /** Returns the stages before which watermarks may wait. */
     public List<Stage> laterStages() {
-        return stages.stream().filter(stage -> usesWatermarks && stage.number > 0).toList();
+        return stages.stream()
+                .filter(stage -> usesWatermarks && stage.number > 0)
+                .toList();
     }
 
     /** Returns the times that apply to the oldest of the records that wait for calls. */
     public List<PassedTime> passedTimes() {
         List<PassedTime> times = new ArrayList<>();
-        laterStages().forEach(stage -> times.add(new PassedTime("stage " + stage.number, () -> stage.watermarkMs, stage::advance)));
+        laterStages()
+                .forEach(stage ->
+                        times.add(new PassedTime("stage " + stage.number, () -> stage.watermarkMs, stage::advance)));
         for (Step step : upstreamFirst) {
             Stream.of(step.before, step.own)
                     .filter(Objects::nonNull)
