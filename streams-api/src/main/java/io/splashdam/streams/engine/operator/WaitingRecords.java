@@ -290,7 +290,7 @@ public final class WaitingRecords {
 
     private void restore(int queue, ByteBuffer from) {
         int layout = from.getInt();
-        String id = StoredRow.readText(from);
+        String id = Objects.requireNonNull(StoredRow.readText(from));
         Place place = places.get(id);
         if (place == null || place.layout != layout) {
             if (id.startsWith(TIME)) {
