@@ -30,9 +30,10 @@ final class Follower {
     /** The copy of all records. */
     private final FullCopy fullCopy;
 
-    /** The copy of the records of open transactions. */
+    /** The copy of the transactions that begin at or after {@link #transactionsFrom}. */
     private final FullCopy transactionsCopy = new FullCopy(false);
 
+    private long transactionsFrom;
     private long leaderHighWatermark = Long.MAX_VALUE;
     private long readUntilMs = Long.MIN_VALUE;
 
@@ -76,7 +77,9 @@ final class Follower {
     Position position(int maxBytes, long nowMs) {
         long end = partition.flushedEnd();
         fullCopy.onRequest(isEmpty(), nowMs);
-        transactionsCopy.onRequest(partition.flushedStableEnd() == end, nowMs);
+        boolean isNewCopy = partition.flushedStableEnd() == end || !transactionsCopy.isRunning(nowMs);
+        transactionsFrom = isNewCopy ? end : transactionsFrom;
+        transactionsCopy.onRequest(isNewCopy, nowMs);
         return new Position(
                 partition.log().id(),
                 partition.leaderEpoch(),
@@ -166,7 +169,9 @@ final class Follower {
         LogDeletions own = partition.log().deletions();
         if (gapsEnd > 0 && leaders.expiredTo() > end) {
             boolean lacksNoTombstone = leaders.expiredTo() <= own.current().appliedTo();
-            if (!fullCopy.isRunning(nowMs) && !(lacksNoTombstone && transactionsCopy.isRunning(nowMs))) {
+            boolean lacksNoMarker =
+                    transactionsCopy.isRunning(nowMs) && partition.flushedStableEnd() >= transactionsFrom;
+            if (!fullCopy.isRunning(nowMs) && !(lacksNoTombstone && lacksNoMarker)) {
                 return copyAgain(lacksNoTombstone);
             }
             own.expireTo(leaders.equals(Deletions.UNKNOWN) ? gapsEnd : leaders.expiredTo());

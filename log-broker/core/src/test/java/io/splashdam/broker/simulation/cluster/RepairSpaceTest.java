@@ -103,6 +103,25 @@ class RepairSpaceTest {
         assertThat(script.replica(2).log().damage().isSound()).isTrue();
     }
 
+    @Test
+    void anInterruptedCopyEndsAlthoughTransactionsOverlap() throws IOException {
+        create(List.of(1, 2, 3), "compact", 200);
+        script.writeInTransaction(7, 0, "first");
+        for (int epoch = 0; epoch < 20; epoch++) {
+            script.writeInTransaction(8, epoch, "a-" + epoch);
+            script.endTransaction(7, epoch, true);
+            script.writeInTransaction(7, epoch + 1, "b-" + epoch);
+            script.endTransaction(8, epoch, true);
+            script.commit(epoch == 15 ? "deleted" : "c-" + epoch);
+        }
+        script.endTransaction(7, 20, true);
+        missATombstone();
+        interruptCopyWithin(40, 70);
+        script.heal();
+        assertThat(script.replica(2).log().truncator().count()).isZero();
+        assertThat(script.keysOn(2)).contains(KEYS).contains("b-19").doesNotContain("deleted");
+    }
+
     /** The invariants are checked after each step. */
     @Test
     void aCopyThatIsInterruptedOftenMissesNoTombstoneAndNoMarker() throws IOException {

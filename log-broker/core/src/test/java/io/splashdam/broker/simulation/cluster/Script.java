@@ -78,12 +78,21 @@ final class Script {
     }
 
     void writeInTransaction(int epoch, String key) {
-        BatchBuilder builder = new BatchBuilder().producer(7, (short) epoch, 0).transactional(true);
+        writeInTransaction(7, epoch, key);
+    }
+
+    void writeInTransaction(long producerId, int epoch, String key) {
+        BatchBuilder builder =
+                new BatchBuilder().producer(producerId, (short) epoch, 0).transactional(true);
         assertThat(write(AppendRule.VERIFIED_V2, builder, key, new byte[1])).isEqualTo(ErrorCode.NONE);
     }
 
     void endTransaction(int epoch, boolean isCommit) {
-        ByteBuffer marker = new EndTransactionMarker(isCommit, 0).toBatch(7, (short) (epoch + 1), 0);
+        endTransaction(7, epoch, isCommit);
+    }
+
+    void endTransaction(long producerId, int epoch, boolean isCommit) {
+        ByteBuffer marker = new EndTransactionMarker(isCommit, 0).toBatch(producerId, (short) (epoch + 1), 0);
         assertThat(write(AppendRule.MARKER_V2, marker)).isEqualTo(ErrorCode.NONE);
     }
 
