@@ -86,15 +86,15 @@ public final class Budget {
     }
 
     /**
-     * Returns the fraction of the owner's state that is above half of what the others have left, here or in the whole.
-     * So much of it expires early, if it is abandoned (ADR 107). Returns 0 for a small user, whatever the others hold.
+     * Returns the fraction of the owner's state that is above half of what the others have left. So much of it expires
+     * early, if it is abandoned (ADR 107). Returns 0 for a small user, whatever the others hold.
      */
-    public synchronized double surplus(Owner owner) {
+    synchronized double surplus(Owner owner, boolean alsoInWhole) {
         if (amountOf(owner) <= limit / SMALL_USERS) {
             return 0;
         }
         double own = Math.max(0, -room(EARLY_EXPIRY, owner)) / (double) countedFor(owner);
-        return whole == null ? own : Math.max(own, whole.surplus(owner));
+        return whole == null || !alsoInWhole ? own : Math.max(own, whole.surplus(owner, true));
     }
 
     private boolean admit(Owner owner, long more, Share share, Object subject) {
@@ -215,11 +215,18 @@ public final class Budget {
             }
         }
 
-        /** Returns the amount that each owner above its half should release in this ledger. */
-        public Map<Owner, Long> surpluses() {
+        /**
+         * Returns the amount that each owner above its half should release in this ledger.
+         *
+         * @param alsoInWhole true if this state also gives way to other kinds of state
+         */
+        public Map<Owner, Long> surpluses(boolean alsoInWhole) {
             Map<Owner, Long> surpluses = new HashMap<>();
             synchronized (Budget.this) {
-                own.forEach((owner, amount) -> addTo(surpluses, owner, (long) Math.ceil(amount * surplus(owner))));
+                own.forEach((owner, amount) -> {
+                    double fraction = surplus(owner, alsoInWhole);
+                    addTo(surpluses, owner, (long) Math.ceil(amount * fraction));
+                });
             }
             return surpluses;
         }

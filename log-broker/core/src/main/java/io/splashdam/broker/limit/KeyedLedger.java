@@ -136,7 +136,8 @@ public final class KeyedLedger {
     /** Returns the bytes that each owner should release here, and resets {@link #hasGrown}. */
     Map<Owner, Long> takeSurpluses() {
         newKeys = 0;
-        return ledger.surpluses();
+        // Many topics or producers are no sign that groups or ids are abandoned.
+        return ledger.surpluses(false);
     }
 
     /** Returns the bytes of all keys, including their names. */

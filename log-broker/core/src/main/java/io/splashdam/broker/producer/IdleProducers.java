@@ -24,7 +24,7 @@ final class IdleProducers {
 
     static void expireEarly(ProducerTable producers, long nowMs) {
         Budget.Ledger ledger = producers.ledger();
-        Map<Owner, Long> surpluses = ledger == null ? Map.of() : ledger.surpluses();
+        Map<Owner, Long> surpluses = ledger == null ? Map.of() : ledger.surpluses(true);
         List<ProducerEntry> abandoned = new ArrayList<>();
         producers.forEach(entry -> {
             entry.idleSinceMs = Math.min(entry.idleSinceMs, nowMs);

@@ -89,6 +89,18 @@ class EarlyExpiryTest {
     }
 
     @Test
+    void groupsDoNotGiveWayToOtherKindsOfState() {
+        node.budgets.total().newLedger().add(Owner.NONE, node.budgets.total().limit() / 2);
+
+        for (int i = 0; i < 1_000; i++) {
+            node.nowMs++;
+            assertThat(node.commitOffset(ALICE, "tenant-" + i)).isEqualTo(NONE);
+        }
+
+        assertThat(node.hasOffset("tenant-0")).isTrue();
+    }
+
+    @Test
     void groupsOfBothProtocolsExpireEarlyWithAndWithoutOffsets() {
         for (int i = 0; i < 4_000; i++) {
             throwAwayAGroup();
