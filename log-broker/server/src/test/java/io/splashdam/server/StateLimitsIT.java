@@ -167,6 +167,7 @@ class StateLimitsIT {
     @Test
     void throwawayGroupsExpireEarlyAlsoAfterARestart() {
         settings.put("offsets.topic.num.partitions", "1");
+        settings.put("offsets.early.expiry.ms", "0");
         start("group.coordinator.offsets.max.bytes", "400000");
         assertThat(commit(eve, "billing")).isEqualTo(Errors.NONE);
 

@@ -67,6 +67,7 @@ public final class Backpressure {
         private int next;
         private long waitingSinceMs;
         private long admittedMs;
+        private volatile @Nullable Request waitedFor;
 
         /**
          * Reserves room for a request, or lets it wait. It is refused in time for the client, after two thirds of its
@@ -77,6 +78,14 @@ public final class Backpressure {
          */
         public boolean admit(List<Reservation> parts, long timeoutMs, Listener listener) {
             return parts.get(0).leadership.backpressure().admit(parts, this, timeoutMs, listener);
+        }
+
+        /** Refuses the waiting request of a closed connection, whose memory is no longer counted. Called by the sender's thread. */
+        public void cancel() {
+            Request request = waitedFor;
+            if (request != null) {
+                request.parts().get(0).leadership.backpressure().cancel(request);
+            }
         }
 
         /** Returns how long the client may have waited for this request already. */
@@ -90,6 +99,7 @@ public final class Backpressure {
         }
 
         private void endWait(long nowMs) {
+            waitedFor = null;
             admittedMs = nowMs;
             waitsMs[next] = nowMs - waitingSinceMs;
             next = (next + 1) % waitsMs.length;
@@ -148,9 +158,18 @@ public final class Backpressure {
             return true;
         }
         long bytes = parts.stream().mapToLong(part -> part.bytes).sum();
-        waiting.add(new Request(currentTurn + bytes, requestCount++, parts, sender, deadlineMs, listener));
+        var request = new Request(currentTurn + bytes, requestCount++, parts, sender, deadlineMs, listener);
+        sender.waitedFor = request;
+        waiting.add(request);
         admitWaiting();
         return false;
+    }
+
+    private synchronized void cancel(Request request) {
+        if (waiting.remove(request)) {
+            request.sender().endWait(clockMs.getAsLong());
+            request.listener().onWaited(false);
+        }
     }
 
     private boolean tryReserve(List<Reservation> parts, boolean isOvertaking, long nowMs) {

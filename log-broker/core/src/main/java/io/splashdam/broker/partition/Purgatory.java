@@ -26,9 +26,19 @@ final class Purgatory {
         }
     }
 
-    /** Fails the requests whose timeout has passed both since their arrival and since {@code progressMs}. */
+    /**
+     * Fails the requests whose timeout has passed. That of a producer begins again at {@code progressMs}. That of a marker does
+     * not, because the markers of other partitions wait behind it.
+     */
     void expire(long progressMs, long nowMs, ErrorCode error, Supplier<String> message) {
-        failIf(each -> nowMs - Math.max(each.sinceMs(), progressMs) >= each.timeoutMs(), error, message);
+        failIf(
+                each -> nowMs
+                                - Math.max(
+                                        each.sinceMs(),
+                                        each.callback().waitsBelowMinIsr() ? progressMs : Long.MIN_VALUE)
+                        >= each.timeoutMs(),
+                error,
+                message);
     }
 
     /** Fails the requests that do not wait for enough in-sync replicas. */

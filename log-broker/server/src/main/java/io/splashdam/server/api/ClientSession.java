@@ -104,6 +104,7 @@ final class ClientSession {
     }
 
     void onClose() {
+        sender.cancel();
         if (unmuting != null) {
             unmuting.cancel(false);
         }

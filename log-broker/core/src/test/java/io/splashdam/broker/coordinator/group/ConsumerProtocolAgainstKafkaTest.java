@@ -120,6 +120,7 @@ class ConsumerProtocolAgainstKafkaTest {
                     base.offsetMetadataMaxBytes(),
                     base.offsetsRetentionMs(),
                     base.offsetsRetentionCheckIntervalMs(),
+                    base.offsetsEarlyExpiryMs(),
                     base.offsetsTopicPartitions(),
                     base.offsetsTopicSegmentBytes(),
                     consumer,

@@ -78,7 +78,8 @@ class EarlyExpiryTest {
         node.restart();
 
         for (int i = 4; i < 5_000; i++) {
-            node.nowMs++;
+            node.nowMs += 10_000;
+            node.heartbeat(ALICE, "g-2", 0);
             assertThat(node.commitOffset(ALICE, "g-" + i)).isEqualTo(NONE);
         }
 
@@ -86,6 +87,26 @@ class EarlyExpiryTest {
         assertThat(kept).allMatch(node::hasOffset);
         assertThat(node.hasOffset("g-4")).isFalse();
         assertThat(node.hasOffset("g-4000")).isTrue();
+    }
+
+    @Test
+    void groupsKeepTheirOffsetsForAnHourAndFurtherOnesAreRefused() {
+        int admitted = 0;
+        while (admitted < 10_000 && node.commitOffset(ALICE, "device-" + admitted) == NONE) {
+            node.nowMs++;
+            admitted++;
+        }
+
+        assertThat(admitted).isLessThan(10_000);
+        assertThat(node.hasOffset("device-0")).isTrue();
+
+        node.pass(HOUR_MS);
+        for (int tries = 0; tries < 1_000 && node.commitOffset(ALICE, "device-" + admitted) != NONE; tries++) {
+            node.pass(MINUTE_MS);
+        }
+        assertThat(node.hasOffset("device-" + admitted))
+                .as("room returns by itself")
+                .isTrue();
     }
 
     @Test
@@ -103,6 +124,7 @@ class EarlyExpiryTest {
     @Test
     void groupsOfBothProtocolsExpireEarlyWithAndWithoutOffsets() {
         for (int i = 0; i < 4_000; i++) {
+            node.nowMs += 5_000;
             throwAwayAGroup();
         }
 

@@ -161,6 +161,7 @@ public final class GroupCoordinatorFixture {
                 4_096,
                 7L * 24 * 3_600_000,
                 600_000,
+                3_600_000,
                 1,
                 1 << 20,
                 consumerConfig(),

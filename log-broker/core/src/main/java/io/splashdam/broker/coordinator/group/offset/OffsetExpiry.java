@@ -77,7 +77,8 @@ public final class OffsetExpiry {
     /** Deletes a limited number of abandoned groups. Returns whether the decision has records. */
     public boolean expireEarly(DecisionBuilder decisionBuilder) {
         abandoned.expire(() -> decisionBuilder.recordCount() < MAX_TOMBSTONES_PER_STEP, groupId -> {
-            int offsets = delete(groupId, decisionBuilder);
+            // A group that is spared still counts as chosen, so that no shorter series loses its offsets instead.
+            int offsets = mayReturn(groupId, decisionBuilder.now()) ? 0 : delete(groupId, decisionBuilder);
             if (offsets > 0) {
                 listener.onOffsetsExpired(groupId, offsets);
             }
@@ -101,6 +102,11 @@ public final class OffsetExpiry {
             decisionBuilder.append(GroupMetadataRecords.tombstone(groupId));
         }
         return offsets;
+    }
+
+    private boolean mayReturn(String groupId, ClockReading now) {
+        long keptMs = config.offsetsEarlyExpiryMs();
+        return !store.offsets(groupId).isEmpty() && (keptMs < 0 || now.wallMs() - lastUseMs(groupId) < keptMs);
     }
 
     private long lastUseMs(String groupId) {
