@@ -18,7 +18,7 @@ class QuorumSimulationTest {
 
     @Test
     void theInvariantsHoldUnderFaults() {
-        Map<String, Long> events = simulation.run(1, SEEDS);
+        Map<String, Long> events = simulation.run(SEEDS + 1, SEEDS);
 
         assertThat(events)
                 .containsKeys(
