@@ -86,10 +86,12 @@
                     <include>io/splashdam/broker/console/*Report*</include>
                     <include>io/splashdam/broker/failure/**</include>
                     <include>io/splashdam/broker/graph/**</include>
+                    <include>io/splashdam/broker/observe/EventLine*</include>
                     <include>io/splashdam/broker/record/MalformedBatchException*</include>
                     <include>io/splashdam/broker/record/RecordHeader*</include>
                     <include>io/splashdam/broker/record/RowBlock*</include>
                     <include>io/splashdam/broker/record/VarintReader*</include>
+                    <include>io/splashdam/broker/supervision/Repeat*</include>
                   </includes>
                 </filter>
               </filters>

@@ -63,8 +63,8 @@ public final class Attempts {
                 .remove(REASON)
                 .remove(NAME)
                 .remove(STEP)
-                .remove(ID);
-        kept.remove(TIMESTAMP);
+                .remove(ID)
+                .remove(TIMESTAMP);
         String first = text(headers, TIMESTAMP);
         long firstMs = first != null && first.matches("\\d{1,18}") ? Long.parseLong(first) : timestampMs;
         Origin origin = Origin.unknown().withId(text(headers, ID));
