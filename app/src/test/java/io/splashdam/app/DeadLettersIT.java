@@ -128,7 +128,17 @@ class DeadLettersIT {
 
     private long total(String topic) {
         Map<String, Long> last = new HashMap<>();
-        CommandRun.of("consume", "--bootstrap", bootstrap, "--topic", topic, "--from-beginning", "-e", "-f", "%k %s\\n")
+        CommandRun.of(
+                        "consume",
+                        "--bootstrap",
+                        bootstrap,
+                        "--topic",
+                        topic,
+                        "--from-beginning",
+                        "--isolation-level=read_committed",
+                        "-e",
+                        "-f",
+                        "%k %s\\n")
                 .out()
                 .lines()
                 .forEach(line -> last.put(line.split(" ")[0], Long.valueOf(line.split(" ")[1])));
@@ -160,6 +170,20 @@ class DeadLettersIT {
             awaitLetters(1_200);
             assertThat(letters("--replay", "dead").out()).contains("retry shop-charge", "no route");
             assertThat(letters("--replay", "dead", "--execute").out()).contains("replayed 1200 dead letters");
+            await().atMost(TIMEOUT)
+                    .until(() -> CommandRun.of(
+                                            "consume",
+                                            "--bootstrap",
+                                            bootstrap,
+                                            "--topic",
+                                            "dead",
+                                            "--from-beginning",
+                                            "--isolation-level=read_committed",
+                                            "-e")
+                                    .out()
+                                    .lines()
+                                    .count()
+                            == 2_400);
             awaitLetters(1_200);
         }
         isDown = false;
@@ -272,7 +296,16 @@ class DeadLettersIT {
 
     private String times(String topic) {
         return CommandRun.of(
-                        "consume", "--bootstrap", bootstrap, "--topic", topic, "--from-beginning", "-e", "-f", "%T")
+                        "consume",
+                        "--bootstrap",
+                        bootstrap,
+                        "--topic",
+                        topic,
+                        "--from-beginning",
+                        "--isolation-level=read_committed",
+                        "-e",
+                        "-f",
+                        "%T")
                 .out();
     }
 
@@ -299,7 +332,15 @@ class DeadLettersIT {
 
         run("local");
         awaitLetters(1);
-        assertThat(CommandRun.of("consume", "--bootstrap", bootstrap, "--topic", "dead", "--from-beginning", "-e")
+        assertThat(CommandRun.of(
+                                "consume",
+                                "--bootstrap",
+                                bootstrap,
+                                "--topic",
+                                "dead",
+                                "--from-beginning",
+                                "--isolation-level=read_committed",
+                                "-e")
                         .out())
                 .isEqualTo("no order\nno order\n");
         assertThat(letters("--dismiss", "dead", "--error", "x").exitCode()).isEqualTo(3);

@@ -175,6 +175,8 @@ final class DeadLetters {
                     .orElse(selected);
             ledger.entries(topic.id(), handled).forEach(entry -> transaction.append(Ledger.TOPIC, 0, entry));
             transaction.commit();
+            // The next list must not wait for a snapshot that shows the change.
+            versions.remove(topic.id());
             return replay.map(each -> each.result(handled.size())).orElse(Handled.withoutReplay(handled.size()));
         }
     }

@@ -23,6 +23,7 @@ import java.util.function.Function;
 /** Waits until an instance has processed the records that its source topics contain. Thread-safe. */
 public record CatchUp(Lifecycle app) {
     private static final long CHECK_MS = 20;
+    private static final Duration MIN_REPLAY_WAIT = Duration.ofSeconds(5);
 
     /** Each check fetches all offsets of the group. */
     private static final long PARTITIONS_PER_MS = 2;
@@ -36,9 +37,7 @@ public record CatchUp(Lifecycle app) {
         ProcessorTopology resolved = app.started().checkTopics();
         EndOffsetCheck inputs = check(topicsOfTasks(resolved));
         if (!awaitCommitted(inputs, deadlineNs)
-                || (mayTakeReplays(resolved)
-                        && !(awaitThreads(StreamThread::followReplays, deadlineNs)
-                                && awaitCommitted(inputs, deadlineNs)))) {
+                || (mayTakeReplays(resolved) && !(awaitReplays(deadlineNs) && awaitCommitted(inputs, deadlineNs)))) {
             return false;
         }
         // Without a loop, a record passes each of these topics at most once. The limit ends the wait on a live input.
@@ -68,6 +67,12 @@ public record CatchUp(Lifecycle app) {
             }
         }
         return true;
+    }
+
+    /** Like the other requests to the log, this one may outlast a short timeout. A caller that repeats it would never get an answer. */
+    private boolean awaitReplays(long deadlineNs) throws InterruptedException {
+        long leastNs = Lifecycle.deadlineNs(MIN_REPLAY_WAIT);
+        return awaitThreads(StreamThread::followReplays, leastNs - deadlineNs > 0 ? leastNs : deadlineNs);
     }
 
     private static boolean mayTakeReplays(ProcessorTopology resolved) {
