@@ -694,7 +694,7 @@ final class BrokerSettings {
             Setting.int64(
                     "offsets.early.expiry.ms",
                     MS,
-                    "3600000",
+                    "-1",
                     -1,
                     NO_LIMIT,
                     "The time for which a throwaway group keeps its offsets even if its user is short of memory. With -1 they never expire early, and new groups are refused instead."));

@@ -12,6 +12,11 @@ public final class DefaultHeap {
 
     /** Returns the configuration for the default heap, divided by a number that makes a test shorter. */
     public static BrokerConfig dividedBy(int divisor) {
-        return BrokerConfig.of(Map.of(), Map.of(), List.of(), new Machine(2, HEAP_BYTES / divisor));
+        return dividedBy(divisor, Map.of());
+    }
+
+    /** Returns the same with further settings. */
+    public static BrokerConfig dividedBy(int divisor, Map<String, String> settings) {
+        return BrokerConfig.of(settings, Map.of(), List.of(), new Machine(2, HEAP_BYTES / divisor));
     }
 }

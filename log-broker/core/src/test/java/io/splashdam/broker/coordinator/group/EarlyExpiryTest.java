@@ -12,6 +12,7 @@ import io.splashdam.broker.producer.SequenceCheck;
 import io.splashdam.broker.record.BatchView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -23,8 +24,9 @@ class EarlyExpiryTest {
     private static final Owner EVE = Owner.named("User:eve");
     private static final long MINUTE_MS = 60_000;
     private static final long HOUR_MS = 60 * MINUTE_MS;
+    private static final Map<String, String> EXPIRING = Map.of("offsets.early.expiry.ms", "" + HOUR_MS);
 
-    private ChurningNode node = new ChurningNode(DefaultHeap.dividedBy(5));
+    private ChurningNode node = new ChurningNode(DefaultHeap.dividedBy(5, EXPIRING));
     private final Random random = new Random(1);
     private int checkpoint;
     private int groups;
@@ -107,6 +109,20 @@ class EarlyExpiryTest {
         assertThat(node.hasOffset("device-" + admitted))
                 .as("room returns by itself")
                 .isTrue();
+    }
+
+    @Test
+    void byDefaultNoGroupLosesItsOffsetsEarly() throws Exception {
+        node = new ChurningNode(DefaultHeap.dividedBy(5));
+        List<String> admitted = new ArrayList<>();
+        for (int i = 0; i < 5_000; i++) {
+            node.nowMs += 10_000;
+            if (node.commitOffset(ALICE, "device-" + i) == NONE) {
+                admitted.add("device-" + i);
+            }
+        }
+
+        assertThat(admitted).hasSizeBetween(1_000, 4_999).allMatch(node::hasOffset);
     }
 
     @Test
@@ -196,7 +212,7 @@ class EarlyExpiryTest {
     @Test
     @Tag("soak")
     void defaultHeapSufficesBeyondAllExpirationTimes() throws Exception {
-        node = new ChurningNode(DefaultHeap.dividedBy(1));
+        node = new ChurningNode(DefaultHeap.dividedBy(1, EXPIRING));
         for (int day = 0; day < Integer.getInteger("churn.days", 8); day++) {
             // The group is stopped from Friday to Monday.
             assertThat(day == 0 || node.hasOffset("billing")).isTrue();
