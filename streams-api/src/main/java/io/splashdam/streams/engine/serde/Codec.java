@@ -69,6 +69,22 @@ public interface Codec<T> {
         return false;
     }
 
+    /**
+     * Returns why exchanges and caches must hold bytes instead of this codec's objects, for example "the component items
+     * of Order is a List, which can be changed". Null if they may {@linkplain #canKeep keep} objects.
+     */
+    default @Nullable String whyConverted() {
+        return "it is not declared as immutable";
+    }
+
+    /**
+     * Returns true if an object can stand for its bytes: nothing can change it, writing it cannot fail, and reading
+     * these bytes returns an equal object, whatever the topic and the headers are.
+     */
+    default boolean canKeep(Object value) {
+        return false;
+    }
+
     /** Returns true if this codec passes the headers of a record to a serde, which may read and change them. */
     default boolean usesHeaders() {
         return false;
