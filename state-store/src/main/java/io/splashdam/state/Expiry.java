@@ -109,22 +109,18 @@ public final class Expiry {
 
     /** Returns true if the value of a loaded slot has expired for the current record. */
     public boolean isExpired(int slot) {
-        return store.isPresent(slot) && expiresAtMs(timestampMs(slot)) <= nowMs;
+        return store.isPresent(slot) && expiresAtMs(store.timestampMs(slot)) <= nowMs;
     }
 
     private boolean isExpired(byte[] value) {
         return expiresAtMs(ByteBuffer.wrap(value).getLong()) <= nowMs;
     }
 
-    private long timestampMs(int slot) {
-        return ByteBuffer.wrap(store.arena()).getLong(store.valueAt(slot));
-    }
-
     /** Called before a slot gets a value with this timestamp. Adds the key to the index if necessary. */
     void onUpdate(int slot, long timestampMs) {
         restore();
         store.load();
-        if (!store.isPresent(slot) || timestampMs < timestampMs(slot)) {
+        if (!store.isPresent(slot) || timestampMs < store.timestampMs(slot)) {
             addToIndex(slot, timestampMs);
         }
     }
@@ -133,7 +129,7 @@ public final class Expiry {
         long expiryMs = expiresAtMs(timestampMs);
         byte[] key = ByteBuffer.allocate(Long.BYTES + store.keyLength(slot))
                 .putLong(expiryMs)
-                .put(store.arena(), store.keyAt(slot), store.keyLength(slot))
+                .put(store.keys(), store.keyAt(slot), store.keyLength(slot))
                 .array();
         index.put(key, NOTHING);
         firstMs = Math.min(firstMs, expiryMs);
@@ -202,11 +198,11 @@ public final class Expiry {
         int count = 0;
         for (int i = 0; i < taken.size(); i++) {
             int slot = slots[i];
-            if (store.isPresent(slot) && expiresAtMs(timestampMs(slot)) <= timeMs) {
+            if (store.isPresent(slot) && expiresAtMs(store.timestampMs(slot)) <= timeMs) {
                 slots[count++] = slot;
             } else if (store.isPresent(slot)) {
                 // The entry has been updated since it was indexed.
-                addToIndex(slot, timestampMs(slot));
+                addToIndex(slot, store.timestampMs(slot));
             }
         }
         return count;
@@ -233,7 +229,7 @@ public final class Expiry {
         }
         store.load();
         for (int slot : slots) {
-            addToIndex(slot, timestampMs(slot));
+            addToIndex(slot, store.timestampMs(slot));
         }
         byte[] last = keys.size() < limit ? null : keys.get(limit - 1);
         notIndexedFrom = last == null ? null : Arrays.copyOf(last, last.length + 1);

@@ -42,6 +42,7 @@ public final class RawStore {
     private final CacheLimit limit;
     private final StoreCache cache;
     private final StoreSegments storeSegments;
+    private final CachedObjects objects;
     private @Nullable LongUnaryOperator clock;
 
     /** The slots that are not in the backend yet, by key. Guarded by {@link #lock}, because queries fill it. */
@@ -74,6 +75,7 @@ public final class RawStore {
         this.backend = backend;
         this.limit = new CacheLimit(size, spec.type() == StoreType.BuiltIn.PERSISTENT);
         this.storeSegments = new StoreSegments(this);
+        this.objects = new CachedObjects(cache, limit, storeSegments, spec.layout().prefixBytes());
         this.external = backend.external(index);
         if (external != null) {
             this.versionChanges = external.changes();
@@ -287,7 +289,7 @@ public final class RawStore {
         if (Thread.currentThread().equals(committedReader)) {
             return committedValue(slot);
         }
-        return cache.valueLength(slot) < 0 ? null : cache.value(slot);
+        return copyOfValue(slot);
     }
 
     /** Sets the value of a key. */
@@ -507,7 +509,7 @@ public final class RawStore {
 
     /** Returns true if a loaded slot has a value. */
     public boolean isPresent(int slot) {
-        return valueLength(slot) >= 0;
+        return loadedLength(slot) >= 0;
     }
 
     /** Returns true if a loaded slot has a value that has not expired. */
@@ -520,6 +522,12 @@ public final class RawStore {
      * replace it, so it must be read again after these calls.
      */
     public byte[] arena() {
+        objects.writePending();
+        return cache.arena();
+    }
+
+    /** Returns the {@link #arena} for reading keys only, for which no {@linkplain #putObject object} is written. */
+    public byte[] keys() {
         return cache.arena();
     }
 
@@ -535,11 +543,17 @@ public final class RawStore {
 
     /** Returns the position of a slot's value in {@link #arena}. */
     public int valueAt(int slot) {
+        objects.writePending();
         return cache.valueAt(slot);
     }
 
     /** Returns the length of the value of a loaded slot. It is negative if there is no value. */
     public int valueLength(int slot) {
+        objects.writePending();
+        return loadedLength(slot);
+    }
+
+    private int loadedLength(int slot) {
         int length = cache.valueLength(slot);
         if (length == StoreCache.UNKNOWN) {
             throw new IllegalStateException(
@@ -556,7 +570,48 @@ public final class RawStore {
      */
     int reserve(int slot, int length) {
         writeCount++;
+        objects.remove(slot);
         return cache.reserve(slot, length);
+    }
+
+    /** Returns the timestamp of a slot that has a value with one. */
+    public long timestampMs(int slot) {
+        return objects.timestampMs(slot);
+    }
+
+    /** Returns a copy of the value of a loaded slot, or null if it has none. */
+    public byte @Nullable [] copyOfValue(int slot) {
+        byte[] pending = objects.pendingValue(slot);
+        return pending != null || cache.valueLength(slot) < 0 ? pending : cache.value(slot);
+    }
+
+    /** Returns the value of a slot that has one. It is converted only if the cache does not have its object. */
+    public @Nullable Object object(int slot, ValueFormat format) {
+        return objects.get(slot, format);
+    }
+
+    /** Returns what {@link #putObject} has put into a slot, or null if the cache does not have such an object. */
+    public @Nullable Object sourceObject(int slot) {
+        return objects.source(slot);
+    }
+
+    /**
+     * Sets the value of a slot to an object. It is written when the bytes of any slot are requested, when memory is
+     * short, or at the commit. Not for an {@link #external} store.
+     *
+     * @param timestampMs ignored if the values have no timestamps
+     */
+    public void putObject(int slot, long timestampMs, Object value, ValueFormat format) {
+        if (expiry != null) {
+            expiry.onUpdate(slot, timestampMs);
+        }
+        writeCount++;
+        storeSegments.onObjectPut();
+        objects.put(slot, timestampMs, value, format);
+    }
+
+    void writeObjects() {
+        objects.writePending();
     }
 
     /** Sets the value of a slot. */
@@ -566,14 +621,20 @@ public final class RawStore {
         }
         writeCount++;
         storeSegments.onWrite(slot, cache.valueLength(slot), length);
-        cache.put(slot, bytes, at, length);
+        synchronized (lock()) {
+            objects.remove(slot);
+            cache.put(slot, bytes, at, length);
+        }
     }
 
     /** Deletes the value of a slot. */
     public void delete(int slot) {
         writeCount++;
         storeSegments.onWrite(slot, cache.valueLength(slot), StoreCache.ABSENT);
-        cache.delete(slot);
+        synchronized (lock()) {
+            objects.remove(slot);
+            cache.delete(slot);
+        }
         if (nextDeletionHeaders != null) {
             deletionHeaders.put(slot, nextDeletionHeaders);
             nextDeletionHeaders = null;
@@ -610,7 +671,7 @@ public final class RawStore {
 
     /** Returns the size of the changed and recently used entries on the heap. May be called by any thread. */
     public long cacheBytes() {
-        return cache.sizeBytes();
+        return cache.sizeBytes() + objects.heapBytes();
     }
 
     /** Returns the number of keys that have changed since the last commit. */
@@ -713,6 +774,7 @@ public final class RawStore {
     /** Called when the changelog contains all changes. */
     void onCommitted() {
         load();
+        objects.writePending();
         cache.clearDirty();
         deletionHeaders.clear();
         clearVersionChanges();
@@ -734,6 +796,7 @@ public final class RawStore {
         storeSegments.onWritten();
         limit.onWritten();
         if (needsWrite()) {
+            objects.clear();
             cache.trim(limit.bytes());
         }
     }
@@ -743,6 +806,7 @@ public final class RawStore {
     }
 
     void clear() {
+        objects.clear();
         cache.clear();
         clearVersionChanges();
         clearSorted();

@@ -275,8 +275,8 @@ final class StoreCache {
         fields[(slot << SLOT_SHIFT) + VALUE_LENGTH] = ABSENT;
     }
 
-    /** Sets the value of a slot and marks it as dirty. */
-    synchronized void put(int slot, byte[] bytes, int at, int length) {
+    /** Sets the value of a slot and marks it as dirty. The caller holds the lock. */
+    void put(int slot, byte[] bytes, int at, int length) {
         int to = reserve(slot, length);
         System.arraycopy(bytes, at, arena, to, length);
     }
@@ -292,7 +292,8 @@ final class StoreCache {
         return fields[(slot << SLOT_SHIFT) + VALUE_AT];
     }
 
-    synchronized void delete(int slot) {
+    /** The caller holds the lock. */
+    void delete(int slot) {
         markDirty(slot);
         fields[(slot << SLOT_SHIFT) + VALUE_LENGTH] = ABSENT;
     }

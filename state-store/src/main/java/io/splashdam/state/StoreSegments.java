@@ -82,8 +82,14 @@ final class StoreSegments {
     /** Called before the value of a slot changes. The length of a missing value is negative. */
     void onWrite(int slot, int oldLength, int newLength) {
         // The times that are stored beside the entries have a negative segment. They are written with commits.
-        if (expired != null && store.arena()[store.keyAt(slot)] >= 0) {
+        if (expired != null && store.keys()[store.keyAt(slot)] >= 0) {
             expired.onWrite(store.keyLength(slot), oldLength, newLength);
+        }
+    }
+
+    void onObjectPut() {
+        if (expired != null) {
+            expired.onObjectPut();
         }
     }
 
@@ -156,7 +162,7 @@ final class StoreSegments {
         restore();
         if (timeMs > streamTimeMs) {
             streamTimeMs = timeMs;
-            deleteBefore(expired == null ? firstLive() : expired.firstToKeep(firstLive()));
+            deleteBefore(expired == null ? firstLive() : expired.firstToKeep(firstLive(), store));
             if (index != null) {
                 index.expire(minRetainedMs());
             }

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
@@ -7,7 +9,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the keys or the values of a {@link RecordBatch}. Each is a slice of bytes, or null.
+ * Holds the keys or the values of a {@link RecordBatch}. Each is a slice of bytes, or null. In an exchange,
+ * it may also be an object that its codec {@linkplain Codec#canKeep can keep}.
  *
  * <p>Owned by one thread. All slices of a batch lie in one array, which it either owns ({@link #addBytes}) or
  * {@linkplain RecordBatch#borrow borrows}.
@@ -20,11 +23,15 @@ public final class Column {
     private int[] length = {};
     private int count;
 
+    /** Shorter than the column if its last rows have no objects. */
+    private final List<@Nullable Object> objects = new ArrayList<>(0);
+
     Column(RecordBatch batch) {
         this.batch = batch;
     }
 
     void clear() {
+        objects.clear();
         count = 0;
     }
 
@@ -52,14 +59,35 @@ public final class Column {
         }
     }
 
-    /** Adds a copy of the bytes of a field. */
+    /** Adds a copy of the bytes of a field, or its object. */
     void add(Field serialized) {
         addBytes(serialized.bytes(), serialized.at(), serialized.length());
+        setLastObject(serialized.object());
+    }
+
+    /** Adds a copy of a row of another column. */
+    void add(Column from, int row) {
+        addBytes(from.bytes(), from.at[row], from.length[row]);
+        setLastObject(from.object(row));
+    }
+
+    private @Nullable Object object(int row) {
+        return row < objects.size() ? objects.get(row) : null;
+    }
+
+    private void setLastObject(@Nullable Object object) {
+        if (object != null) {
+            while (objects.size() < count - 1) {
+                objects.add(null);
+            }
+            objects.add(object);
+        }
     }
 
     /** Replaces the slices by those of another column, whose bytes have been moved by {@code shift}. */
     void copyFrom(Column from, int shift) {
         count = from.count;
+        objects.addAll(from.objects);
         if (at.length < count) {
             at = new int[count];
             length = new int[count];
@@ -90,12 +118,12 @@ public final class Column {
 
     /** Makes a reusable field refer to a row. */
     public Field wrap(int row, Codec<?> codec, Field reusable) {
-        return reusable.wrap(bytes(), at[row], length[row], codec);
+        return reusable.wrap(bytes(), at[row], length[row], codec, object(row));
     }
 
     /** Returns true if the row is null. */
     public boolean isNull(int row) {
-        return length[row] < 0;
+        return length[row] < 0 && object(row) == null;
     }
 
     /** Returns the array in which the slices lie. */
@@ -115,7 +143,7 @@ public final class Column {
 
     /** Returns a copy of a row's bytes, or null if the row is null. */
     public byte @Nullable [] copyOfBytes(int row) {
-        return isNull(row) ? null : Arrays.copyOfRange(bytes(), at[row], at[row] + length[row]);
+        return length[row] < 0 ? null : Arrays.copyOfRange(bytes(), at[row], at[row] + length[row]);
     }
 
     /** Loads the entries of a store whose keys are the rows from {@code from} to {@code to} (exclusive). */

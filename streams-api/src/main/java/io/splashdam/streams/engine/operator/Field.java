@@ -24,7 +24,7 @@ public final class Field {
     private int at;
     private int length;
 
-    /** Null if there are no bytes, or if they may differ from the object because a function can have changed it. */
+    /** Null if the field has no serialized form, or if its bytes may differ from what the object would be written as. */
     private @Nullable Codec<?> codec;
 
     private @Nullable Object object;
@@ -90,9 +90,29 @@ public final class Field {
         wrapBytes(array == null ? NO_BYTES : array, 0, array == null ? -1 : array.length);
     }
 
+    /**
+     * Like {@link #wrap(byte[], int, int, Codec)}, for an object that the codec {@linkplain Codec#canKeep can keep}.
+     *
+     * @param count negative if the object has not been written
+     * @param source the object of which these are the bytes, or null if it is unknown
+     */
+    public Field wrap(byte[] array, int from, int count, Codec<?> reader, @Nullable Object source) {
+        wrap(array, from, count, reader);
+        if (source != null) {
+            object = source;
+            codec = reader;
+        }
+        return this;
+    }
+
+    /** Returns the object if the field has one already. */
+    public @Nullable Object object() {
+        return object;
+    }
+
     /** Returns an equal field that stays valid after the operator has returned. */
     public Field copy() {
-        return new Field(object, copyOfBytes(), 0, length, codec);
+        return new Field(object, length < 0 ? null : copyOfBytes(), 0, length, codec);
     }
 
     /** Returns true if the field is null. Does not deserialize it. */
@@ -102,7 +122,7 @@ public final class Field {
 
     /** Deserializes bytes that may stand for null, so that {@link #isNull} is right. */
     public void detectNull() {
-        if (codec != null && codec.mayBeNull(bytes, at, length)) {
+        if (object == null && codec != null && codec.mayBeNull(bytes, at, length)) {
             get();
         }
     }
@@ -132,7 +152,7 @@ public final class Field {
     /** Returns true if the field has bytes that {@code wanted} would write in the same way. */
     public boolean hasBytes(Codec<?> wanted) {
         Codec<?> own = codec;
-        return own == wanted || (own != null && wanted.format().equals(own.format()));
+        return length >= 0 && (own == wanted || (own != null && wanted.format().equals(own.format())));
     }
 
     /**
@@ -171,9 +191,12 @@ public final class Field {
         return Arrays.copyOfRange(written.bytes, written.at, written.at + written.length);
     }
 
-    /** Returns a copy of the bytes as they were read. Null if the field was not created from bytes. */
+    /** Returns a copy of the bytes as they were read. Null if the field was created without a codec. */
     public byte @Nullable [] copyOfBytes() {
-        return length < 0 ? null : Arrays.copyOfRange(bytes, at, at + length);
+        if (length >= 0) {
+            return Arrays.copyOfRange(bytes, at, at + length);
+        }
+        return codec == null ? null : toArray(codec, new ByteSink(0));
     }
 
     /** Returns the array that contains the bytes. */

@@ -28,6 +28,7 @@ public final class RecordBatch {
     private long[] timestampsMs = {};
     private int[] origins = {};
     private long headerBytes;
+    private long objectBytes;
     private int count;
 
     /** Replaces the rows by copies of those of another batch. */
@@ -47,6 +48,7 @@ public final class RecordBatch {
         System.arraycopy(from.origins, 0, origins, 0, count);
         headers.addAll(from.headers);
         headerBytes = from.headerBytes;
+        objectBytes = from.objectBytes;
     }
 
     /** Sets the array in which the slices of both columns lie. Must be called while the batch has no rows. */
@@ -74,7 +76,7 @@ public final class RecordBatch {
 
     /** Returns the approximate number of bytes that the rows keep on the heap, without borrowed ones. */
     public long sizeBytes() {
-        return (long) count * ROW_BYTES + own.size() + headerBytes;
+        return (long) count * ROW_BYTES + own.size() + headerBytes + objectBytes;
     }
 
     /** Returns the keys. */
@@ -110,11 +112,13 @@ public final class RecordBatch {
         values.clear();
         headers.clear();
         headerBytes = 0;
+        objectBytes = 0;
         count = 0;
     }
 
-    /** Adds a copy of a record whose key and value are bytes or null. */
-    public void add(Row serialized) {
+    /** Adds a copy of a record as a sink has written it, and the estimated size of the objects that it has kept. */
+    public void add(Row serialized, long keptBytes) {
+        objectBytes += keptBytes;
         keys.add(serialized.key());
         values.add(serialized.value());
         endRow(serialized.timestampMs(), 0);
@@ -128,8 +132,11 @@ public final class RecordBatch {
 
     /** Adds a copy of a row of another batch, with another {@link #origin}. */
     public void add(RecordBatch from, int row, int origin) {
-        keys.addBytes(from.keys.bytes(), from.keys.at(row), from.keys.length(row));
-        values.addBytes(from.values.bytes(), from.values.at(row), from.values.length(row));
+        keys.add(from.keys, row);
+        values.add(from.values, row);
+        if (from.objectBytes > 0) {
+            objectBytes += from.objectBytes / from.count;
+        }
         endRow(from.timestampMs(row), origin);
         setLastHeaders(from.headers(row));
     }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.serde;
 
+import io.splashdam.streams.serde.ImmutableSerde;
 import io.splashdam.streams.kstream.SessionWindowedDeserializer;
 import io.splashdam.streams.kstream.SessionWindowedSerializer;
 import io.splashdam.streams.kstream.TimeWindowedDeserializer;
@@ -52,6 +53,11 @@ public final class Codecs {
         return StandardCodecs.STRING.equals(codec) ? codec : new StateCodec<>(codec, store);
     }
 
+    /** Returns a codec that throws an {@link AssertionError} if the declaration of an {@link ImmutableSerde} is false. */
+    public static Codec<?> checking(Codec<?> codec) {
+        return codec instanceof DeclaredCodec<?> declared ? new DeclaredCodec<>(declared.inner(), true) : codec;
+    }
+
     /** Returns a codec of a store whose serde receives the headers of the current record instead of empty ones. */
     public static Codec<?> withCurrentHeaders(Codec<?> codec, Supplier<Headers> current) {
         if (codec instanceof HeadersCodec<?> values) {
@@ -61,7 +67,7 @@ public final class Codecs {
             return new WindowedCodec<>(withCurrentHeaders(windowed.inner(), current), windowed.sizeMs());
         }
         if (codec instanceof StateCodec<?> state) {
-            return new StateCodec<>(withCurrentHeaders(state.format(), current), state.store());
+            return new StateCodec<>(withCurrentHeaders(state.inner(), current), state.store());
         }
         return codec instanceof StoreCodec<?> calling
                 ? new StoreCodec<>(calling.serde(), calling.topic(), current)
@@ -71,6 +77,12 @@ public final class Codecs {
     private static Codec<?> of(Serde<?> serde, Function<Serde<?>, Codec<?>> calling) {
         if (serde instanceof InheritedSerde<?> inherited) {
             return of(inherited.input(), calling);
+        }
+        if (serde instanceof ImmutableSerde<?> declared) {
+            Codec<?> inner = of(declared.inner(), calling);
+            // Strings and numbers are cheap to convert, and the engine recognizes their codecs.
+            boolean isNeeded = inner.whyConverted() != null && !inner.hasImmutableObjects();
+            return isNeeded ? new DeclaredCodec<>(inner, false) : inner;
         }
         if (serde instanceof CodecSerde<?> codec) {
             return codec;
@@ -128,23 +140,23 @@ public final class Codecs {
     public static boolean isSame(@Nullable Serde<?> one, @Nullable Serde<?> other) {
         return one == null || other == null
                 ? one == null && other == null
-                : forStore(one, "").equals(forStore(other, ""));
+                : forStore(one, "").format().equals(forStore(other, "").format());
     }
 
     /** Returns the name of the format of a standard serde, such as "long". Null if nothing is known about it. */
     public static @Nullable String format(Serde<?> serde) {
-        return StandardCodecs.format(forStore(serde, ""));
+        return StandardCodecs.format(forStore(serde, "").format());
     }
 
     /** Returns a text that identifies the class of a serde, and is the same in every run and in both artifacts. */
     public static String identity(Serde<?> serde) {
-        return identity(forStore(serde, ""));
+        return identity(forStore(serde, "").format());
     }
 
     private static String identity(Codec<?> codec) {
         if (codec instanceof WindowedCodec<?> windowed) {
             String windows = windowed.sizeMs() == WindowedCodec.SESSIONS ? "sessions" : windowed.sizeMs() + " ms";
-            return identity(windowed.inner()) + " in windows of " + windows;
+            return identity(windowed.inner().format()) + " in windows of " + windows;
         }
         if (!(codec instanceof StoreCodec<?> calling)) {
             return codec.name();

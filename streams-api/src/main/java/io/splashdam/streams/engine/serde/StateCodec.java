@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param store how messages name the store
  */
-record StateCodec<T>(Codec<T> format, String store) implements Codec<T> {
+record StateCodec<T>(Codec<T> inner, String store) implements Codec<T> {
     @Override
     public void serialize(T value, ByteSink into) {
-        format.serialize(value, into);
+        inner.serialize(value, into);
     }
 
     @Override
     public void serialize(T value, @Nullable Headers headers, ByteSink into) {
-        format.serialize(value, headers, into);
+        inner.serialize(value, headers, into);
     }
 
     @Override
@@ -28,19 +28,34 @@ record StateCodec<T>(Codec<T> format, String store) implements Codec<T> {
     @Override
     public T deserialize(byte[] bytes, int at, int length, @Nullable Headers headers) {
         try {
-            return format.deserialize(bytes, at, length, headers);
+            return inner.deserialize(bytes, at, length, headers);
         } catch (Exception e) {
             throw new UnreadableState(store, e);
         }
     }
 
     @Override
+    public Codec<T> format() {
+        return inner.format();
+    }
+
+    @Override
+    public @Nullable String whyConverted() {
+        return inner.whyConverted();
+    }
+
+    @Override
+    public boolean canKeep(Object value) {
+        return inner.canKeep(value);
+    }
+
+    @Override
     public String name() {
-        return format instanceof Enum<?> ? format.getClass().getSimpleName() : format.name();
+        return inner instanceof Enum<?> ? inner.getClass().getSimpleName() : inner.name();
     }
 
     @Override
     public boolean hasImmutableObjects() {
-        return format.hasImmutableObjects();
+        return inner.hasImmutableObjects();
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.stores;
 
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.serde.Codec;
@@ -58,15 +59,28 @@ record FormCodec(ValueForm form, ValueLayout layout, Codec<Object> values) imple
         return layout.hasHeaders() ? HeadersCodec.headers(bytes, at + layout.prefixBytes()) : null;
     }
 
+    private long timestampMs(Object given) {
+        return switch (form) {
+            case PLAIN -> NO_TIMESTAMP;
+            case TIMESTAMPED -> ((ValueAndTimestamp<?>) given).timestamp();
+            case HEADERS -> ((ValueTimestampHeaders<?>) given).timestamp();
+        };
+    }
+
+    /** Puts an object that is not {@linkplain #isEmpty empty} into a store with timestamps and without headers. */
+    void put(StoreValues into, int slot, Object given) {
+        into.put(slot, Objects.requireNonNull(unwrapped(given)), timestampMs(given));
+    }
+
+    /** Returns the value of a slot that has one, in a store as for {@link #put}. */
+    Object get(StoreValues from, int slot) {
+        return wrapped(from.get(slot), from.store().timestampMs(slot), null);
+    }
+
     @Override
     public void serialize(Object given, ByteSink into) {
         if (layout.hasTimestamp()) {
-            into.writeLong(
-                    switch (form) {
-                        case PLAIN -> NO_TIMESTAMP;
-                        case TIMESTAMPED -> ((ValueAndTimestamp<?>) given).timestamp();
-                        case HEADERS -> ((ValueTimestampHeaders<?>) given).timestamp();
-                    });
+            into.writeLong(timestampMs(given));
         }
         SerdeMismatch.write(values, Objects.requireNonNull(unwrapped(given)), headersOf(this, given), into);
     }
@@ -76,6 +90,12 @@ record FormCodec(ValueForm form, ValueLayout layout, Codec<Object> values) imple
         Headers headers = storedHeaders(bytes, at);
         Object value = values.deserialize(bytes, at + layout.prefixBytes(), length - layout.prefixBytes(), headers);
         long timestampMs = layout.hasTimestamp() ? ByteBuffer.wrap(bytes).getLong(at) : NO_TIMESTAMP;
+        return wrapped(value, timestampMs, headers);
+    }
+
+    // A deserializer may return null, although its signature does not say so.
+    @SuppressWarnings("NullAway")
+    private Object wrapped(@Nullable Object value, long timestampMs, @Nullable Headers headers) {
         return switch (form) {
             case PLAIN -> value;
             case TIMESTAMPED -> ValueAndTimestamp.makeAllowNullable(value, timestampMs);

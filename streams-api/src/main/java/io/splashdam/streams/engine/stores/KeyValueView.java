@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.stores;
 
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.RawStore;
@@ -27,6 +28,7 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
     private final ValueForm form;
     private final Codec<K> keySerde;
     private final Codec<V> valueSerde;
+    private final StoreValues values;
     private final ByteSink bytes = new ByteSink(64);
 
     // The application names the types that the topology gave the store.
@@ -38,6 +40,7 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
         this.store = access.forWriting();
         this.keySerde = (Codec<K>) access.keys();
         this.valueSerde = (Codec<V>) access.values(form);
+        this.values = new StoreValues(store, access.values());
     }
 
     static StateStore of(StoreAccess access, ValueForm form) {
@@ -83,16 +86,26 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
         return store.slot(bytes.array(), 0, bytes.size());
     }
 
+    // The application names the types that the topology gave the store.
+    @SuppressWarnings("unchecked")
     private @Nullable V value(int slot) {
         store.load();
-        return store.isUnexpired(slot)
-                ? valueSerde.deserialize(store.arena(), store.valueAt(slot), store.valueLength(slot))
-                : null;
+        if (!store.isUnexpired(slot)) {
+            return null;
+        }
+        if (!values.keepsObjects()) {
+            return valueSerde.deserialize(store.arena(), store.valueAt(slot), store.valueLength(slot));
+        }
+        return (V) (valueSerde instanceof FormCodec formed ? formed.get(values, slot) : values.get(slot));
     }
 
     private void put(int slot, @Nullable V value) {
         if (value == null || FormCodec.isEmpty(valueSerde, value)) {
             store.delete(slot);
+        } else if (!(valueSerde instanceof FormCodec formed)) {
+            values.put(slot, value, -1);
+        } else if (values.keepsObjects()) {
+            formed.put(values, slot, value);
         } else {
             bytes.clear();
             SerdeMismatch.write(valueSerde, value, bytes);

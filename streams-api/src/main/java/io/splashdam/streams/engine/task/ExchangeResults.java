@@ -14,8 +14,8 @@ public final class ExchangeResults {
     private final RecordBatch rows = new RecordBatch();
     private final List<LocalPartition> partitions = new ArrayList<>();
 
-    void add(LocalPartition partition, Row serialized) {
-        rows.add(serialized);
+    void add(LocalPartition partition, Row serialized, long keptBytes) {
+        rows.add(serialized, keptBytes);
         partitions.add(partition);
     }
 

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.state.ObjectSizes;
+import java.util.Objects;
 import io.splashdam.streams.engine.operator.Row;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalExchange implements SinkTarget {
     private final LocalPartition[] partitions;
+    private final ObjectSizes sizes = new ObjectSizes();
+    private int sampleBytes;
 
     /** Null if the task runs on the thread that owns the partitions. */
     private @Nullable ExchangeResults results;
@@ -28,11 +33,27 @@ final class LocalExchange implements SinkTarget {
     }
 
     @Override
+    public boolean keepsObjects() {
+        return true;
+    }
+
+    @Override
     public void append(int partition, Row serialized) {
+        long keptBytes = keptBytes(serialized.value());
         if (results == null) {
-            partitions[partition].add(serialized);
+            partitions[partition].add(serialized, keptBytes);
         } else {
-            results.add(partitions[partition], serialized);
+            results.add(partitions[partition], serialized, keptBytes);
         }
+    }
+
+    private long keptBytes(Field value) {
+        if (value.object() == null) {
+            return 0;
+        }
+        if (sizes.isSample()) {
+            sampleBytes = Objects.requireNonNull(value.copyOfBytes()).length;
+        }
+        return ObjectSizes.heapBytes(sampleBytes);
     }
 }

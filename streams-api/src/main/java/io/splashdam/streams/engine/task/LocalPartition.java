@@ -52,9 +52,8 @@ public final class LocalPartition {
         cycle = records;
     }
 
-    void add(Row serialized) {
-
-        pending.add(serialized);
+    void add(Row serialized, long keptBytes) {
+        pending.add(serialized, keptBytes);
         Origin origin = serialized.origin();
         onAdded(origin == null ? null : origin.read(), origin == null ? 0 : origin.readOffset());
     }

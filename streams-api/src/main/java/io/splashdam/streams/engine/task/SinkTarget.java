@@ -17,6 +17,11 @@ public interface SinkTarget {
         return false;
     }
 
+    /** Returns true if a value may be an object that its codec can keep, instead of bytes. */
+    default boolean keepsObjects() {
+        return false;
+    }
+
     /** Returns true if a {@link RefusalHandler} may be called. */
     default boolean mayRefuseLater() {
         return hasProducer();

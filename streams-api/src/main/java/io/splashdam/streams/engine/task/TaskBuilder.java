@@ -343,9 +343,13 @@ public final class TaskBuilder {
                 Codecs.forTopic(serdes.key(RequiredSerdes.user(topology, node), keySerde), topicInLog(topic)),
                 environment.omitsValues() && RequiredSerdes.isValueless(topology, topic)
                         ? OmittedValueSerde.INSTANCE
-                        : Codecs.forTopic(
-                                serdes.value(RequiredSerdes.user(topology, node), valueSerde), topicInLog(topic)),
+                        : checked(Codecs.forTopic(
+                                serdes.value(RequiredSerdes.user(topology, node), valueSerde), topicInLog(topic))),
                 topology.hasChangeValues(topic));
+    }
+
+    private Codec<?> checked(Codec<?> values) {
+        return environment.commitsEachRecord() ? Codecs.checking(values) : values;
     }
 
     /** Returns the context of a source, which is connected to no store. */
@@ -645,10 +649,10 @@ public final class TaskBuilder {
         @Override
         public Codec<?> valueCodec(String store, @Nullable Serde<?> chosen) {
             return Codecs.reporting(
-                    Codecs.forStoreValues(
+                    checked(Codecs.forStoreValues(
                             environment.serdes().value(RequiredSerdes.user(topology, node.name()), chosen),
                             topology.storeTopic(applicationId(), store),
-                            topology.hasHeaders(store)),
+                            topology.hasHeaders(store))),
                     topology.storeLabel(store));
         }
 

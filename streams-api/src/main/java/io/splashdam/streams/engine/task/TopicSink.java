@@ -43,6 +43,7 @@ final class TopicSink implements Operator {
     private final int keyEndBytes;
 
     private final boolean usesHeaders;
+    private final boolean keepsObjects;
     private final boolean isHandlingRefusals;
     private final ChangeCodec changes = new ChangeCodec();
     private final ByteSink key = new ByteSink(64);
@@ -78,6 +79,7 @@ final class TopicSink implements Operator {
         this.keyEndBytes = node.partitioner() instanceof KeyPrefixPartitioner prefix ? prefix.withoutLastBytes() : 0;
         this.isHandlingRefusals = target.mayRefuseLater() && policy.handlesRefusals();
         this.usesHeaders = format.usesHeaders();
+        this.keepsObjects = target.keepsObjects() && format.value().whyConverted() == null;
         this.bytesWithoutKey = (long) taskPartition * STICKY_BYTES;
     }
 
@@ -168,9 +170,20 @@ final class TopicSink implements Operator {
             value.clear();
             changes.encode(in, format.value(), value);
             out.value().wrap(value.array(), 0, value.size(), format.value());
-        } else {
+        } else if (!keepsObjects || !keep(in.value())) {
             serialize(in.value(), format.value(), value, out.value());
         }
+    }
+
+    /** Passes on the object of a value instead of its bytes, unless it has only bytes or that would change something. */
+    private boolean keep(Field field) {
+        Object object = field.hasBytes(format.value()) ? field.object() : field.get();
+        // The partition of a record without a key depends on the size of the earlier ones.
+        if (object == null || out.key().isNull() || !format.value().canKeep(object)) {
+            return false;
+        }
+        out.value().wrap(value.array(), 0, -1, format.value(), object);
+        return true;
     }
 
     private void serializeUnread(Field unread) {

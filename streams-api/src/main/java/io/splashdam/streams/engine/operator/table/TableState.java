@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.RawStore;
@@ -54,7 +55,7 @@ public final class TableState {
     private final @Nullable VersionedStore versions;
 
     private final Codec<?> keySerde;
-    private final Codec<?> valueSerde;
+    private final StoreValues values;
     private final Output output;
     private final Drops drops;
     private final boolean isCaching;
@@ -72,7 +73,7 @@ public final class TableState {
         this.versions =
                 this.store.spec().shape().kind() == StoreShape.Kind.VERSIONED ? new VersionedStore(this.store) : null;
         this.keySerde = context.keyCodec(store.name(), store.keySerde());
-        this.valueSerde = context.valueCodec(store.name(), store.valueSerde());
+        this.values = new StoreValues(this.store, context.valueCodec(store.name(), store.valueSerde()));
         this.output = context.output();
         this.drops = context.drops();
         this.isCaching = requirements.allowsCache(context) && store.isCached() && versions == null;
@@ -144,28 +145,17 @@ public final class TableState {
 
     /** Returns the timestamp of a slot's value, or {@code otherwise} if it has no value. */
     long timestampMs(int slot, long otherwise) {
-        return store.isPresent(slot) ? readLong(store.arena(), store.valueAt(slot)) : otherwise;
+        return store.isPresent(slot) ? store.timestampMs(slot) : otherwise;
     }
 
     /** Returns a slot's value as an object, or null if it has none. */
     @Nullable
     Object value(int slot) {
-        return store.isPresent(slot)
-                ? valueSerde.deserialize(
-                        store.arena(), store.valueAt(slot) + TIMESTAMP_BYTES, store.valueLength(slot) - TIMESTAMP_BYTES)
-                : null;
-    }
-
-    private Field copyOfValue(int slot) {
-        return Field.copyOf(
-                store.arena(),
-                store.valueAt(slot) + TIMESTAMP_BYTES,
-                store.valueLength(slot) - TIMESTAMP_BYTES,
-                valueSerde);
+        return values.get(slot);
     }
 
     private Field copyOfKey(int slot) {
-        return Field.copyOf(store.arena(), store.keyAt(slot), store.keyLength(slot), keySerde);
+        return Field.copyOf(store.keys(), store.keyAt(slot), store.keyLength(slot), keySerde);
     }
 
     /**
@@ -179,9 +169,7 @@ public final class TableState {
         if (!isOldValueSent || isCaching) {
             return null;
         }
-        return store.isPresent(slot) || initial == null || !isInitialValueOld
-                ? copyOfValue(slot)
-                : Field.of(Field.of(initial).toArray(valueSerde, value), valueSerde);
+        return StoredFields.copyOr(values, slot, isInitialValueOld ? initial : null);
     }
 
     /** Returns the old value of an incoming change as that of the next change. It may differ from the slot's value. */
@@ -200,11 +188,10 @@ public final class TableState {
             validToMs = putVersion(versions, slot, next, timestampMs);
         } else if (next.isNull()) {
             store.delete(slot);
+        } else if (next.hasBytes(values.codec())) {
+            values.put(slot, next.bytes(), next.at(), next.length(), timestampMs);
         } else {
-            value.clear();
-            value.writeLong(timestampMs);
-            next.serialize(valueSerde, value);
-            store.put(slot, value.array(), 0, value.size());
+            values.put(slot, Objects.requireNonNull(next.get()), timestampMs);
         }
         if (isCaching) {
             cached.onWrite(slot, in);
@@ -222,7 +209,7 @@ public final class TableState {
     /** Stores a version for the key of a slot. The slot itself does not change if the key has a later version. */
     private long putVersion(VersionedStore into, int slot, Field next, long timestampMs) {
         int prefixBytes = VersionedStore.prefixBytes();
-        Field bytes = next.isNull() ? next : next.serialized(valueSerde, value);
+        Field bytes = next.isNull() ? next : next.serialized(values.codec(), value);
         return into.put(
                 store.arena(),
                 store.keyAt(slot) + prefixBytes,
@@ -276,24 +263,7 @@ public final class TableState {
 
         // The deletion of an expired row has no record, so stream time is used.
         long timestampMs = isPresent ? timestampMs(slot, 0) : cached.deletedAtMs(slot, streamTimeMs);
-        flushed.key().wrap(store.arena(), store.keyAt(slot), store.keyLength(slot), keySerde);
-        forwardCached(flushed.reuse(timestampMs, headers, origin), store, slot, valueSerde, isOldValueSent, output);
-    }
-
-    /**
-     * Forwards a reusable row with the value of a slot, and the value that it had at the last commit if that is needed.
-     */
-    public static void forwardCached(
-            Row row, RawStore store, int slot, Codec<?> codec, boolean isOldValueSent, Output output) {
-        int prefixBytes = store.spec().layout().prefixBytes();
-        row.value()
-                .wrap(store.arena(), store.valueAt(slot) + prefixBytes, store.valueLength(slot) - prefixBytes, codec);
-        if (!isOldValueSent) {
-            output.forward(row);
-            return;
-        }
-        byte[] old = store.committedValue(slot);
-        output.forward(row.withChange(
-                row.value(), old == null ? Field.NULL : Field.of(old, prefixBytes, old.length - prefixBytes, codec)));
+        flushed.key().wrap(store.keys(), store.keyAt(slot), store.keyLength(slot), keySerde);
+        StoredFields.forward(flushed.reuse(timestampMs, headers, origin), values, slot, isOldValueSent, output);
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.RawStore;
@@ -51,10 +52,9 @@ public interface TableView {
         public static final Found NOTHING = new Found(Field.NULL, TaskProgress.NONE);
 
         /** Returns the value of a loaded slot, which begins with its timestamp. */
-        static Found in(RawStore store, int slot, Codec<?> codec) {
-            return store.isPresent(slot)
-                    ? in(store.arena(), store.valueAt(slot), store.valueLength(slot), codec)
-                    : NOTHING;
+        static Found in(StoreValues values, int slot) {
+            RawStore store = values.store();
+            return store.isPresent(slot) ? new Found(StoredFields.view(values, slot), store.timestampMs(slot)) : NOTHING;
         }
 
         static Found in(byte[] bytes, int at, int length, Codec<?> codec) {
@@ -170,7 +170,7 @@ public interface TableView {
     final class StoreLookup implements Lookup {
         private final RawStore store;
         private final Codec<?> keySerde;
-        private final Codec<?> valueSerde;
+        private final StoreValues values;
         private final CachedChanges cached;
         private final ByteSink buffer = new ByteSink(64);
 
@@ -178,7 +178,7 @@ public interface TableView {
             this.store = store;
             this.cached = cached;
             this.keySerde = keySerde;
-            this.valueSerde = valueSerde;
+            this.values = new StoreValues(store, valueSerde);
         }
 
         @Override
@@ -190,7 +190,7 @@ public interface TableView {
                 cached.onJoined(slot);
             }
             return version == Version.LATEST || store.isUnexpired(slot)
-                    ? Found.in(store, slot, valueSerde)
+                    ? Found.in(values, slot)
                     : Found.NOTHING;
         }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.VersionedStore;
@@ -11,14 +12,14 @@ final class VersionedLookup implements TableView.Lookup {
     private final RawStore store;
     private final VersionedStore versions;
     private final Codec<?> keySerde;
-    private final Codec<?> valueSerde;
+    private final StoreValues values;
     private final ByteSink buffer = new ByteSink(64);
 
     VersionedLookup(RawStore store, Codec<?> keySerde, Codec<?> valueSerde) {
         this.store = store;
         this.versions = new VersionedStore(store);
         this.keySerde = keySerde;
-        this.valueSerde = valueSerde;
+        this.values = new StoreValues(store, valueSerde);
     }
 
     @Override
@@ -26,13 +27,12 @@ final class VersionedLookup implements TableView.Lookup {
         byte[] bytes = key.toArray(keySerde, buffer);
         int slot = versions.latestSlot(bytes, 0, bytes.length);
         store.load();
-        TableView.Found latest = TableView.Found.in(store, slot, valueSerde);
-        if (version != TableView.Version.AS_OF || (store.isPresent(slot) && latest.timestampMs() <= timestampMs)) {
-            return latest;
+        if (version != TableView.Version.AS_OF || (store.isPresent(slot) && store.timestampMs(slot) <= timestampMs)) {
+            return TableView.Found.in(values, slot);
         }
         VersionedStore.Version ended = versions.getEnded(bytes, timestampMs);
         return ended == null
                 ? TableView.Found.NOTHING
-                : new TableView.Found(Field.of(ended.value(), valueSerde), ended.validFromMs());
+                : new TableView.Found(Field.of(ended.value(), values.codec()), ended.validFromMs());
     }
 }

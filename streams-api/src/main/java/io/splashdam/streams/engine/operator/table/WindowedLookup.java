@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
@@ -11,7 +12,7 @@ final class WindowedLookup implements TableView.Lookup {
     private final RawStore store;
     private final StoreShape shape;
     private final Codec<?> windowedSerde;
-    private final Codec<?> valueSerde;
+    private final StoreValues values;
     private final ByteSink windowed = new ByteSink(64);
     private final ByteSink stored = new ByteSink(64);
 
@@ -19,7 +20,7 @@ final class WindowedLookup implements TableView.Lookup {
         this.store = store;
         this.shape = store.spec().shape();
         this.windowedSerde = windowedSerde;
-        this.valueSerde = valueSerde;
+        this.values = new StoreValues(store, valueSerde);
     }
 
     /** The timestamp of a session is its end. */
@@ -28,12 +29,12 @@ final class WindowedLookup implements TableView.Lookup {
         int slot = slot(key);
         store.load();
         if (!store.isPresent(slot) || store.spec().layout().hasTimestamp()) {
-            return TableView.Found.in(store, slot, valueSerde);
+            return TableView.Found.in(values, slot);
         }
         int front = shape.prefixBytes();
         return new TableView.Found(
-                Field.of(store.arena(), store.valueAt(slot), store.valueLength(slot), valueSerde),
-                shape.timeMs(store.arena(), store.keyAt(slot) + front, store.keyLength(slot) - front));
+                StoredFields.view(values, slot),
+                shape.timeMs(store.keys(), store.keyAt(slot) + front, store.keyLength(slot) - front));
     }
 
     private int slot(Field key) {

@@ -12,7 +12,6 @@ import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
-import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.time.EventClock;
@@ -153,8 +152,7 @@ public final class SlidingAggregate implements Operator {
             int slot = slots.slot(i);
             Object aggregate = table.value(slot);
             if (aggregate != null) {
-                int at = entries.valueAt(slot);
-                found.add(new ExistingWindow(slots.timeMs(i), TableState.readLong(entries.arena(), at), aggregate));
+                found.add(new ExistingWindow(slots.timeMs(i), entries.timestampMs(slot), aggregate));
             }
         }
     }

@@ -12,7 +12,6 @@ import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.Count;
-import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -136,7 +135,7 @@ public final class WindowAggregate implements Operator {
         RawStore store = table.store();
         long timestampMs = in.timestampMs();
         if (store.isPresent(slot)) {
-            timestampMs = Math.max(timestampMs, TableState.readLong(store.arena(), store.valueAt(slot)));
+            timestampMs = Math.max(timestampMs, store.timestampMs(slot));
         }
         Field old;
         Object next;

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.streams.engine.operator.table.StoredFields;
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
@@ -13,9 +15,7 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.CachedChanges;
-import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.time.Emit;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.HeldTimes;
@@ -42,7 +42,7 @@ final class WindowedTable {
     private final RawStore store;
     private final Codec<?> keySerde;
     private final Codec<?> windowedSerde;
-    private final Codec<?> valueSerde;
+    private final StoreValues values;
     private final Output output;
     private final TaskProgress progress;
     private final boolean isCaching;
@@ -54,7 +54,6 @@ final class WindowedTable {
     private final int keyBackBytes;
     private final int valueFrontBytes;
     private final ByteSink key = new ByteSink(64);
-    private final ByteSink value = new ByteSink(256);
     private final CachedChanges cached;
     private final Row flushed = Row.reusable();
 
@@ -79,7 +78,7 @@ final class WindowedTable {
         this.store = context.store(spec.name());
         this.keySerde = keySerde;
         this.windowedSerde = windowedSerde;
-        this.valueSerde = valueSerde;
+        this.values = new StoreValues(store, valueSerde);
         this.output = context.output();
         this.progress = context.progress();
         this.cached = CachedChanges.of(context, store);
@@ -158,10 +157,7 @@ final class WindowedTable {
     /** Returns the value of a loaded slot as an object, or null if it has none. */
     @Nullable
     Object value(int slot) {
-        return store.isPresent(slot)
-                ? valueSerde.deserialize(
-                        store.arena(), store.valueAt(slot) + valueFrontBytes, store.valueLength(slot) - valueFrontBytes)
-                : null;
+        return values.get(slot);
     }
 
     /** Sets the value of a slot, or deletes it if {@code next} is null. Sessions are stored without a timestamp. */
@@ -170,12 +166,7 @@ final class WindowedTable {
             store.delete(slot);
             return;
         }
-        value.clear();
-        if (valueFrontBytes > 0) {
-            value.writeLong(timestampMs);
-        }
-        SerdeMismatch.write(valueSerde, next, value);
-        store.put(slot, value.array(), 0, value.size());
+        values.put(slot, next, timestampMs);
         if (isLatestRestored) {
             latestMs = Math.max(latestMs, windowMs(slot));
         }
@@ -190,9 +181,7 @@ final class WindowedTable {
         if (!isOldValueSent || isCaching) {
             return Field.NULL;
         }
-        return store.isPresent(slot) || initial == null || !isInitialValueOld
-                ? copyOfValue(slot)
-                : Field.of(Field.of(initial).toArray(valueSerde, value), valueSerde);
+        return StoredFields.copyOr(values, slot, isInitialValueOld ? initial : null);
     }
 
     /**
@@ -232,7 +221,7 @@ final class WindowedTable {
     void emitFinal(byte[] storedKey, byte[] stored, long timestampMs, @Nullable Origin origin, List<Header> headers) {
         forward(
                 Field.of(storedKey, keyFrontBytes, storedKey.length - keyFrontBytes - keyBackBytes, windowedSerde),
-                Field.of(stored, valueFrontBytes, stored.length - valueFrontBytes, valueSerde),
+                Field.of(stored, valueFrontBytes, stored.length - valueFrontBytes, values.codec()),
                 Field.NULL,
                 timestampMs,
                 headers,
@@ -257,30 +246,31 @@ final class WindowedTable {
 
     private void forwardCached(int slot, @Nullable Origin origin, List<Header> headers) {
         // A negative first byte marks an entry that holds a time, not a window.
-        boolean isWindow = store.arena()[store.keyAt(slot)] >= 0;
+        boolean isWindow = store.keys()[store.keyAt(slot)] >= 0;
         if (isWindow && (store.isPresent(slot) || store.wasPresent(slot))) {
             int length = store.keyLength(slot) - keyFrontBytes - keyBackBytes;
-            flushed.key().wrap(store.arena(), store.keyAt(slot) + keyFrontBytes, length, windowedSerde);
+            flushed.key().wrap(store.keys(), store.keyAt(slot) + keyFrontBytes, length, windowedSerde);
             flushed.reuse(timeMs(slot), headers, origin);
-            TableState.forwardCached(flushed, store, slot, valueSerde, isOldValueSent, output);
+            StoredFields.forward(flushed, values, slot, isOldValueSent, output);
         }
     }
 
     private Field copyOfKey(int slot) {
         int length = store.keyLength(slot) - keyFrontBytes - keyBackBytes;
-        return Field.copyOf(store.arena(), store.keyAt(slot) + keyFrontBytes, length, windowedSerde);
+        return Field.copyOf(store.keys(), store.keyAt(slot) + keyFrontBytes, length, windowedSerde);
     }
 
     /** Reads a {@linkplain #copyOfValue copy} again, because a function may have changed its object. */
     @Nullable
     Object valueAsStored(Field copy) {
-        return Field.of(copy.copyOfBytes(), valueSerde).get();
+        return values.keepsObjects()
+                ? copy.get()
+                : Field.of(copy.copyOfBytes(), values.codec()).get();
     }
 
     /** Returns a copy of the value of a loaded slot. */
     Field copyOfValue(int slot) {
-        int length = store.valueLength(slot) - valueFrontBytes;
-        return Field.copyOf(store.arena(), store.valueAt(slot) + valueFrontBytes, length, valueSerde);
+        return StoredFields.copy(values, slot);
     }
 
     /**
@@ -289,7 +279,7 @@ final class WindowedTable {
      */
     private long timeMs(int slot) {
         if (store.isPresent(slot) && store.spec().layout().hasTimestamp()) {
-            return TableState.readLong(store.arena(), store.valueAt(slot));
+            return store.timestampMs(slot);
         }
         return store.isPresent(slot) ? windowMs(slot) : cached.deletedAtMs(slot, windowMs(slot));
     }
@@ -297,7 +287,7 @@ final class WindowedTable {
     private long windowMs(int slot) {
         return store.spec()
                 .shape()
-                .timeMs(store.arena(), store.keyAt(slot) + keyFrontBytes, store.keyLength(slot) - keyFrontBytes);
+                .timeMs(store.keys(), store.keyAt(slot) + keyFrontBytes, store.keyLength(slot) - keyFrontBytes);
     }
 
     EmittedTime emittedTime(LongSupplier readStored, LongConsumer writeStored) {

@@ -1,0 +1,16 @@
+package io.splashdam.state;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the values of a store that {@linkplain RawStore#putObject keeps objects}. Nothing can change these objects,
+ * and reading the bytes of one returns an equal one. Must be thread-safe, because queries write objects too.
+ */
+public interface ValueFormat {
+    /** Reads a value without its timestamp. Returns null if the bytes stand for null. */
+    @Nullable
+    Object read(byte[] bytes, int at, int length);
+
+    /** Appends the bytes of a value. */
+    void write(Object value, ByteSink into);
+}
