@@ -32,6 +32,7 @@ class OverloadedClusterIT extends ClusterFixture {
     private static final int SECONDS = Integer.getInteger("overload.seconds", 60);
     private static final int PRODUCERS = Integer.getInteger("overload.producers", 4);
     private static final int RECORD_BYTES = 1_000;
+    private static final int WARM_UP_RECORDS = 30_000;
     private static final int ID_BYTES = 12;
     private static final int MAX_RECOVERY_SECONDS = 300;
 
@@ -80,10 +81,13 @@ class OverloadedClusterIT extends ClusterFixture {
     @MethodSource("productsAndLimits")
     void theUsefulRateStaysNearItsPeak(Product product, Kind limit) throws Exception {
         start(product, limit);
-        Runnable endLimit = limit == Kind.CPU ? bottleneck.limitCpu(cluster) : () -> {};
-        // The other limits are known. This one needs a warm JVM.
+        Runnable endLimit = () -> {};
         double capacity = 1_000;
-        for (int i = 0; i < 2 && limit == Kind.CPU; i++) {
+        if (limit == Kind.CPU) {
+            // The other limits are known. This one needs warm JVMs.
+            startProducer(List.of("batch.num.messages=1"), WARM_UP_RECORDS, Double.MAX_VALUE, Long.MAX_VALUE);
+            awaitProducers();
+            endLimit = bottleneck.limitCpu(cluster);
             Phase probe = offer(limit, 1_000, 100);
             capacity = (double) (probe.end() - probe.start()) / SECONDS;
         }
@@ -128,9 +132,12 @@ class OverloadedClusterIT extends ClusterFixture {
         long changes = isrChanges();
         long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
         for (int i = 0; i < PRODUCERS; i++) {
+            boolean isIdempotent = i % 2 == 1;
+            // With five records in flight, such a producer waits for the pauses of the nodes, and not for their work.
+            boolean isSlow = isIdempotent && limit == Kind.CPU;
             List<String> settings = List.of(
-                    "enable.idempotence=" + (i % 2 == 1),
-                    "queue.buffering.max.messages=" + (long) (40 * recordsPerSecond / PRODUCERS),
+                    "enable.idempotence=" + isIdempotent,
+                    "queue.buffering.max.messages=" + (isSlow ? 50 : (long) (40 * recordsPerSecond / PRODUCERS)),
                     "batch.num.messages=" + (limit == Kind.CPU ? 1 : 10_000));
             startProducer(settings, Long.MAX_VALUE, factor * recordsPerSecond / PRODUCERS, SECONDS);
         }
