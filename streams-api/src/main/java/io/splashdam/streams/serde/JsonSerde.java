@@ -43,20 +43,24 @@ public final class JsonSerde<T> implements CodecSerde<T> {
     private final ObjectReader reader;
     private final ObjectWriter writer;
 
-    private JsonSerde(Class<T> type, ObjectMapper mapper) {
+    /** Null until it is needed. Several threads may compute it, with equal results. */
+    private @Nullable RoundTrip roundTrip;
+
+    private JsonSerde(Class<T> type, ObjectMapper mapper, @Nullable RoundTrip roundTrip) {
         this.type = type;
+        this.roundTrip = roundTrip;
         this.reader = mapper.readerFor(type);
         this.writer = mapper.writerFor(type);
     }
 
     /** Creates a serde with the rules that are described above. */
     public static <T> JsonSerde<T> of(Class<T> type) {
-        return of(type, DEFAULT_MAPPER);
+        return new JsonSerde<>(type, DEFAULT_MAPPER, null);
     }
 
     /** Creates a serde with a mapper that the application has configured. Only the mapper's rules apply. */
     public static <T> JsonSerde<T> of(Class<T> type, ObjectMapper mapper) {
-        return new JsonSerde<>(type, mapper);
+        return new JsonSerde<>(type, mapper, RoundTrip.never("it has a mapper of the application"));
     }
 
     /** Returns a new mapper with the rules of {@link #of(Class)}, to which an application can add its own. */
@@ -105,6 +109,25 @@ public final class JsonSerde<T> implements CodecSerde<T> {
     @Override
     public boolean mayBeNull(byte[] bytes, int at, int length) {
         return length > 1 && (Character.isWhitespace(bytes[at]) || (bytes[at] == 'n' && bytes[at + 1] == 'u'));
+    }
+
+    @Override
+    public @Nullable String whyConverted() {
+        return roundTrip().obstacle();
+    }
+
+    @Override
+    public boolean canKeep(Object value) {
+        return roundTrip().test().test(value);
+    }
+
+    private RoundTrip roundTrip() {
+        RoundTrip known = roundTrip;
+        if (known == null) {
+            known = RoundTrip.of(type, DEFAULT_MAPPER);
+            roundTrip = known;
+        }
+        return known;
     }
 
     /** Returns Jackson's message with the path of the field. */

@@ -1,0 +1,56 @@
+package io.splashdam.streams.serde;
+
+import com.fasterxml.jackson.annotation.JacksonAnnotation;
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import com.fasterxml.jackson.databind.util.ClassUtil;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Member;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the annotations of Jackson that do more than to name and order the fields of a record. */
+final class JacksonAnnotations {
+    private JacksonAnnotations() {}
+
+    /** Describes the first such annotation of a record or its interfaces, as in "total of Order has @JsonIgnore". */
+    static Optional<String> firstWithEffect(Class<?> record) {
+        return ClassUtil.findRawSuperTypes(record, Record.class, true).stream()
+                .flatMap(JacksonAnnotations::elements)
+                .flatMap(element -> Stream.of(element.getDeclaredAnnotations())
+                        .filter(annotation -> !isHarmless(annotation))
+                        .map(annotation -> (element instanceof Member member ? member.getName() + " of " : "")
+                                + record.getSimpleName() + " has @"
+                                + annotation.annotationType().getSimpleName()))
+                .findFirst();
+    }
+
+    private static Stream<AnnotatedElement> elements(Class<?> type) {
+        Stream<AnnotatedElement> code = Stream.<Executable[]>of(
+                        type.getDeclaredMethods(), type.getDeclaredConstructors())
+                .flatMap(Stream::of)
+                .flatMap(each -> Stream.concat(Stream.of(each), Stream.of(each.getParameters())));
+        return Stream.concat(Stream.concat(Stream.of(type), Stream.of(type.getDeclaredFields())), code);
+    }
+
+    private static boolean isHarmless(Annotation annotation) {
+        if (annotation instanceof JsonProperty property) {
+            return property.access() == JsonProperty.Access.AUTO;
+        }
+        if (annotation instanceof JsonIgnoreProperties ignored) {
+            return ignored.value().length == 0;
+        }
+        Class<?> type = annotation.annotationType();
+        return type == JsonAlias.class
+                || type == JsonNaming.class
+                || type == JsonPropertyOrder.class
+                || !(type.isAnnotationPresent(JacksonAnnotation.class)
+                        || type.isAnnotationPresent(JacksonAnnotationsInside.class));
+    }
+}

@@ -1,0 +1,231 @@
+package io.splashdam.streams.serde;
+
+import static java.lang.invoke.MethodType.methodType;
+
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.deser.BeanDeserializer;
+import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
+import com.fasterxml.jackson.databind.ser.BeanSerializer;
+import java.io.IOException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether the objects of a class are deeply immutable, and are read from their JSON as they were written. The
+ * class decides most of this. Each object must also be within Jackson's limits, and each record must equal a copy from
+ * its accessors and its constructor, because reflection does not show what these do. Thread-safe.
+ *
+ * @param obstacle why no object passes the test, or null
+ * @param test returns true for the objects that are preserved
+ */
+record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
+    // Jackson writes longer strings and numbers than it reads. These limits are well below its own.
+    private static final int MAX_CHARACTERS = 1_000_000;
+    private static final int MAX_DIGITS = 400;
+
+    /** The text of a Year or YearMonth cannot always be parsed, and that of a ZonedDateTime depends on the zone's rules. */
+    private static final Set<Class<?>> ALWAYS_PRESERVED = Set.of(
+            Boolean.class,
+            Character.class,
+            Byte.class,
+            Short.class,
+            Integer.class,
+            Long.class,
+            Float.class,
+            Double.class,
+            UUID.class,
+            Instant.class,
+            LocalDate.class,
+            LocalTime.class,
+            LocalDateTime.class,
+            OffsetTime.class,
+            OffsetDateTime.class,
+            MonthDay.class,
+            Duration.class,
+            Period.class,
+            ZoneOffset.class);
+
+    /** Ends the examination of a class or an object. */
+    @SuppressWarnings("serial")
+    private static final class Obstacle extends Exception {
+        Obstacle(String reason) {
+            super(reason, null, false, false);
+        }
+    }
+
+    static RoundTrip never(@Nullable String obstacle) {
+        return new RoundTrip(obstacle, value -> false);
+    }
+
+    /** Examines a class for a mapper of {@link JsonSerde#newMapper} that has not been changed. */
+    static RoundTrip of(Class<?> type, ObjectMapper mapper) {
+        try {
+            return new RoundTrip(null, test(type, "the value", Set.of(), mapper));
+        } catch (Obstacle e) {
+            return never(e.getMessage());
+        } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
+            return never(type.getSimpleName() + " cannot be examined ("
+                    + e.getClass().getSimpleName() + ")");
+        }
+    }
+
+    private static Predicate<Object> test(Type declared, String place, Set<Class<?>> owners, ObjectMapper mapper)
+            throws Obstacle, IOException, ReflectiveOperationException {
+        Class<?> type =
+                declared instanceof Class<?> plain ? methodType(plain).wrap().returnType() : Object.class;
+        if (ALWAYS_PRESERVED.contains(type)) {
+            return type::isInstance;
+        } else if (type == String.class) {
+            return value -> value instanceof String text && text.length() <= MAX_CHARACTERS;
+        } else if (type == BigInteger.class) {
+            return value -> value.getClass() == BigInteger.class && ((BigInteger) value).bitLength() <= 3 * MAX_DIGITS;
+        } else if (type == BigDecimal.class) {
+            return value -> value.getClass() == BigDecimal.class && isShort((BigDecimal) value);
+        } else if (type.isEnum()) {
+            for (Object constant : type.getEnumConstants()) {
+                if (!constant.equals(mapper.readValue(mapper.writeValueAsBytes(constant), type))) {
+                    throw new Obstacle(place + " can be " + constant + ", which is read as another constant");
+                }
+            }
+            return type::isInstance;
+        } else if (owners.contains(type)) {
+            throw new Obstacle(place + " is recursive, and Jackson limits the depth");
+        } else if (type.isRecord()) {
+            return testOfRecord(type, owners, mapper);
+        }
+        throw new Obstacle(place + " has the type " + declared.getTypeName().replaceAll("[\\w.$]*[.$]", "") + ", which "
+                + (type.getPackageName().equals("java.time") ? "JSON does not always preserve" : "may be mutable"));
+    }
+
+    private static boolean isShort(BigDecimal number) {
+        return number.precision() <= MAX_DIGITS && Math.abs((long) number.scale()) <= MAX_DIGITS;
+    }
+
+    private static Predicate<Object> testOfRecord(Class<?> type, Set<Class<?>> outer, ObjectMapper mapper)
+            throws Obstacle, IOException, ReflectiveOperationException {
+        String annotation = JacksonAnnotations.firstWithEffect(type).orElse(null);
+        if (annotation != null) {
+            throw new Obstacle(annotation);
+        }
+        // The compiler's equals is final, and compares all fields.
+        if (!Modifier.isFinal(type.getMethod("equals", Object.class).getModifiers())) {
+            throw new Obstacle(type.getSimpleName() + " overrides equals");
+        }
+        Set<Class<?>> owners = new HashSet<>(outer);
+        owners.add(type);
+        RecordComponent[] components = type.getRecordComponents();
+        MethodHandle[] accessors = new MethodHandle[components.length];
+        for (int i = 0; i < components.length; i++) {
+            String place = "the component " + components[i].getName() + " of " + type.getSimpleName();
+            accessors[i] =
+                    checked(components[i].getAccessor(), test(components[i].getGenericType(), place, owners, mapper));
+        }
+        Constructor<?> constructor = type.getDeclaredConstructor(
+                Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+        expectOnlyComponents(type, constructor, mapper);
+        constructor.setAccessible(true);
+        MethodHandle copy = MethodHandles.permuteArguments(
+                        MethodHandles.filterArguments(
+                                MethodHandles.lookup().unreflectConstructor(constructor), 0, accessors),
+                        methodType(type, type),
+                        new int[components.length])
+                .asType(methodType(Object.class, Object.class));
+        return value -> {
+            try {
+                return value.equals((Object) copy.invokeExact(value));
+            } catch (Throwable e) {
+                // The conversion reports the failure, if it is one.
+                return false;
+            }
+        };
+    }
+
+    /** Checks that Jackson writes exactly what the accessors return, and passes it to the canonical constructor. */
+    private static void expectOnlyComponents(Class<?> type, Constructor<?> constructor, ObjectMapper mapper)
+            throws Obstacle, IOException {
+        DeserializationConfig config = mapper.getDeserializationConfig();
+        JsonDeserializer<?> checked = ((DefaultDeserializationContext) mapper.getDeserializationContext())
+                .createDummyInstance(config)
+                .findRootValueDeserializer(mapper.constructType(type));
+        Obstacle otherwise = new Obstacle("Jackson does not convert " + type.getSimpleName() + " by its components");
+        if (!(mapper.getSerializerProviderInstance().findValueSerializer(type) instanceof BeanSerializer writer)
+                || !(checked.getDelegatee() instanceof BeanDeserializer reader)
+                || !reader.getValueInstantiator().canCreateFromObjectWith()
+                || !reader.getValueInstantiator()
+                        .getWithArgsCreator()
+                        .getMember()
+                        .equals(constructor)
+                || reader.getPropertyCount() != constructor.getParameterCount()) {
+            throw otherwise;
+        }
+        Map<String, Member> written = new HashMap<>();
+        writer.properties()
+                .forEachRemaining(
+                        each -> written.put(each.getName(), each.getMember().getMember()));
+        Set<String> names = Set.copyOf(written.keySet());
+        SettableBeanProperty[] arguments = reader.getValueInstantiator().getFromObjectArguments(config);
+        for (int i = 0; i < arguments.length; i++) {
+            Member source = written.remove(arguments[i].getName());
+            if (!type.getRecordComponents()[i].getAccessor().equals(source)
+                    || arguments[i].findAliases(config).stream()
+                            .anyMatch(alias -> names.contains(alias.getSimpleName()))) {
+                throw otherwise;
+            }
+        }
+        if (!written.isEmpty()) {
+            String getter = written.values().iterator().next().getName();
+            throw new Obstacle("Jackson also writes " + getter + "() of " + type.getSimpleName());
+        }
+    }
+
+    /** Returns an accessor that fails if its result is not preserved. */
+    private static MethodHandle checked(Method accessor, Predicate<Object> test) throws ReflectiveOperationException {
+        accessor.setAccessible(true);
+        MethodHandle plain = MethodHandles.lookup().unreflect(accessor);
+        Class<?> type = accessor.getReturnType();
+        if (type.isPrimitive() || type.isEnum() || ALWAYS_PRESERVED.contains(type)) {
+            return plain;
+        }
+        MethodHandle check = MethodHandles.lookup()
+                .findStatic(RoundTrip.class, "check", methodType(Object.class, Predicate.class, Object.class));
+        return MethodHandles.filterReturnValue(plain, check.bindTo(test).asType(methodType(type, type)));
+    }
+
+    // Called through a method handle.
+    @SuppressWarnings("UnusedMethod")
+    private static @Nullable Object check(Predicate<Object> test, @Nullable Object component) throws Obstacle {
+        if (component != null && !test.test(component)) {
+            throw new Obstacle("a component is not preserved");
+        }
+        return component;
+    }
+}
