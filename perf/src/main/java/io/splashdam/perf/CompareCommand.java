@@ -47,8 +47,9 @@ import picocli.CommandLine.Spec;
             "",
             "Workloads: produce-100b, produce-1kb, produce-durable, consume-1kb, consume-prefetch, batch-1, batch-50,",
             "latency-single, latency-durable, latency-rate, transactions, memory, partitions, startup, failover-leader,",
-            "failover-controller, wordcount, map, window, tablejoin, streamjoin, count-latency, and nexmark-q0 to",
-            "nexmark-q11. perf/README.md describes them. 'streams' does not include Nexmark.",
+            "failover-controller, orders, enrichment, cleanup, wordcount, map, window, tablejoin, streamjoin,",
+            "count-latency, and nexmark-q0 to nexmark-q11. perf/README.md describes them. 'streams' does not include",
+            "Nexmark.",
             "The exit code is 1 if a workload has failed. The results of all others are still reported."
         })
 final class CompareCommand implements Callable<Integer> {

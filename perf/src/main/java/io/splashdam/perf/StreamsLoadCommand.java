@@ -119,7 +119,10 @@ final class StreamsLoadCommand implements Callable<Integer> {
                 "RSS MB",
                 "P50 US",
                 "P99 US",
-                "HAND LOOP/S");
+                "HAND LOOP/S",
+                "LOOP CPU S/M",
+                "RATE/LOOP",
+                "CPU/LOOP");
         try (var load = new StreamsLoad(directory, settings, application, seed)) {
             for (String name : workload.equals("all") ? StreamsLoad.names() : List.of(workload)) {
                 StreamsFigures f = load.run(name, records, rate, warmUpRuns, runs, terminal.err());
@@ -132,13 +135,16 @@ final class StreamsLoadCommand implements Callable<Integer> {
                             f.commitMs(),
                             f.records(),
                             Math.round(f.recordsPerS()),
-                            String.format(Locale.ROOT, "%.2f", f.cpuSPerMillion()),
+                            decimal(f.cpuSPerMillion()),
                             Math.round(f.coldRecordsPerS()),
-                            String.format(Locale.ROOT, "%.2f", f.coldCpuSPerMillion()),
+                            decimal(f.coldCpuSPerMillion()),
                             Math.round(f.rssMb()),
                             f.p50Us(),
                             f.p99Us(),
-                            Math.round(f.handLoopPerS()));
+                            Math.round(f.loop().perS()),
+                            decimal(f.loop().cpuSPerMillion()),
+                            decimal(f.loop().rateRatio()),
+                            decimal(f.loop().cpuRatio()));
                 }
             }
         } catch (LoadFailure | UncheckedIOException e) {
@@ -148,5 +154,9 @@ final class StreamsLoadCommand implements Callable<Integer> {
             table.print(terminal.out());
         }
         return ExitCode.OK.number();
+    }
+
+    private static String decimal(double value) {
+        return String.format(Locale.ROOT, "%.2f", value);
     }
 }

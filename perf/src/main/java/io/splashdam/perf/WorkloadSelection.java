@@ -28,8 +28,8 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes, Application
             "latency-single",
             "latency-rate",
             "memory",
-            "wordcount",
-            "map",
+            "orders",
+            "cleanup",
             "startup");
     private static final List<String> FULL =
             List.of("produce", "consume", "batch", "latency", "transactions", "memory", STREAMS, "startup");

@@ -64,6 +64,7 @@ class LoadsIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "orders",
                 "wordcount",
                 "map",
                 "count",
@@ -82,6 +83,7 @@ class LoadsIT {
         assertThat(figures.get("name").asText()).isEqualTo(workload);
         assertThat(figures.get("records_per_s").asDouble()).isPositive();
         assertThat(figures.get("outputs").asLong()).isPositive();
+        assertThat(figures.get("rate_to_loop").asDouble() > 0).isEqualTo(!workload.equals("latency"));
     }
 
     @Test

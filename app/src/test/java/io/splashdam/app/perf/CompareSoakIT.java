@@ -50,7 +50,7 @@ class CompareSoakIT {
     void everyStreamsWorkloadRunsOnBothLibraries() throws Exception {
         Report report = compare("--workloads", "streams,nexmark-q5");
 
-        assertThat(report.results()).hasSize(7).allSatisfy(result -> {
+        assertThat(report.results()).hasSize(10).allSatisfy(result -> {
             assertThat(result.splashdam().settings()).startsWith("Splashdam").contains("exactly_once_v2");
             assertThat(result.other().settings()).startsWith("Kafka Streams").contains("exactly_once_v2");
         });

@@ -19,12 +19,14 @@ final class RelocatedClasses {
     private static final List<String> PACKAGES = List.of("workload", "nexmark", "topology", "kafka");
     private static final String PERF = "io/splashdam/perf/";
     private static final String OUR_API = "io/splashdam/streams/";
+    private static final String OUR_SERDES = OUR_API + "serde/";
     private static final String KAFKAS_API = "org/apache/kafka/streams/";
 
     private static final Remapper TO_KAFKA = new Remapper(Opcodes.ASM9) {
         @Override
         public String map(String name) {
-            return name.startsWith(OUR_API) ? KAFKAS_API + name.substring(OUR_API.length()) : name;
+            boolean isApi = name.startsWith(OUR_API) && !name.startsWith(OUR_SERDES);
+            return isApi ? KAFKAS_API + name.substring(OUR_API.length()) : name;
         }
     };
 

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Describes a library on which {@link TopologyProgram} can run.
@@ -21,18 +20,24 @@ public record StreamsLibrary(String name, String classPath) {
     }
 
     /**
-     * Prepares the topologies for Kafka Streams. No class of Splashdam's engine, and none of its dependencies, is on
-     * the resulting class path.
+     * Prepares the topologies for Kafka Streams. Its jars come before ours on the class path, which only provide
+     * {@code JsonSerde}. Its version of Jackson is left out, so that both libraries run the same code for JSON.
      *
      * @param jars the files of {@link KafkaJars#STREAMS}
      */
     public static StreamsLibrary kafkaStreams(List<Path> jars, Workspace workspace) throws IOException {
         Path classes = workspace.newDirectory("topologies");
         RelocatedClasses.writeTo(classes);
+        String theirs = jars.stream()
+                .filter(jar -> !String.valueOf(jar.getFileName()).startsWith("jackson-"))
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
         return new StreamsLibrary(
                 "Kafka Streams " + KafkaJars.VERSION,
-                Stream.concat(Stream.of(classes), jars.stream())
-                        .map(Path::toString)
-                        .collect(Collectors.joining(File.pathSeparator)));
+                String.join(
+                        File.pathSeparator,
+                        classes.toString(),
+                        theirs,
+                        splashdam().classPath()));
     }
 }

@@ -1,6 +1,7 @@
 package io.splashdam.perf.workload;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -12,6 +13,8 @@ public final class Inputs {
 
     private static final int VOCABULARY = 100_000;
     private static final int KEYS = 100_000;
+    private static final int CUSTOMERS = 10_000;
+    private static final int CITIES = 1_000;
     // A window of 10 s contains 200,000 records.
     private static final int KEYED_PER_MS = 20;
     private static final int LINES_PER_MS = 100;
@@ -40,6 +43,8 @@ public final class Inputs {
     /** Returns the names of the input topics. They contain the number of records. */
     static List<String> topics(Workload workload, long records) {
         return switch (workload) {
+            case ORDERS, CLEANUP -> List.of("perf-orders-" + records);
+            case ENRICHMENT -> List.of("perf-orders-" + records, "perf-customers-" + customers(records));
             case WORDCOUNT -> List.of("perf-lines-" + records);
             case MAP, COUNT, WINDOW, SESSIONS -> List.of("perf-keyed-" + records);
             case TABLEJOIN -> List.of("perf-keyed-" + records, "perf-rows-" + rows(records));
@@ -74,6 +79,15 @@ public final class Inputs {
     public static void generate(Workload workload, long records, long seed, InputReceiver sink) {
         SplittableRandom random = new SplittableRandom(seed);
         switch (workload) {
+            case ORDERS, CLEANUP -> orders(records, random, sink);
+            case ENRICHMENT -> {
+                for (long i = 0; i < customers(records); i++) {
+                    String row = "{\"name\":\"Customer " + i + "\",\"street\":\"" + i % 200
+                            + " Station Road\",\"discountPercent\":" + i % 20 + "}";
+                    sink.append(1, EVENT_START_MS - ROWS_BEFORE_MS, key(i), row.getBytes(StandardCharsets.UTF_8));
+                }
+                orders(records, random, sink);
+            }
             case WORDCOUNT -> {
                 Lines lines = new Lines(random);
                 for (long i = 0; i < records; i++) {
@@ -101,6 +115,23 @@ public final class Inputs {
                     sink.append(side, atMs, key(i / 2), padded(side == 0 ? 'l' : 'r'));
                 }
             }
+        }
+    }
+
+    private static long customers(long records) {
+        return Math.min(CUSTOMERS, records);
+    }
+
+    /** Generates one order for each millisecond, without the serde that reads them. */
+    private static void orders(long records, SplittableRandom random, InputReceiver sink) {
+        for (long i = 0; i < records; i++) {
+            String order = "{\"id\":\"" + KEY_PREFIX + i
+                    + "\",\"customer\":\"" + KEY_PREFIX + random.nextLong(customers(records))
+                    + "\",\"city\":\"city" + random.nextInt(CITIES)
+                    + "\",\"items\":" + random.nextInt(10)
+                    + ",\"cents\":" + random.nextInt(10_000)
+                    + ",\"at\":\"" + Instant.ofEpochMilli(EVENT_START_MS + i) + "\"}";
+            sink.append(0, EVENT_START_MS + i, key(i), order.getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -1,5 +1,8 @@
 package io.splashdam.perf.workload;
 
+import io.splashdam.perf.workload.Shop.Order;
+import io.splashdam.perf.workload.Shop.Sales;
+import io.splashdam.perf.workload.Shop.Shipment;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
@@ -8,6 +11,7 @@ import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.StreamJoined;
@@ -25,6 +29,62 @@ import org.apache.kafka.common.serialization.Serdes;
  * must use only the API that it has too.
  */
 public enum Workload {
+    /** Sums up the orders of each city in windows of five minutes. */
+    ORDERS {
+        @Override
+        void build(SourceStreams sources, String output) {
+            sources.orders()
+                    .filter((id, order) -> order.hasItems())
+                    .groupBy((id, order) -> order.city(), Grouped.with(TEXT, Shop.ORDER))
+                    .windowedBy(TimeWindows.ofSizeAndGrace(Shop.WINDOW_SIZE, GRACE))
+                    .aggregate(
+                            () -> Sales.NONE,
+                            (city, order, sales) -> sales.plus(order),
+                            Materialized.with(TEXT, Shop.SALES))
+                    .toStream()
+                    .to(
+                            output,
+                            Produced.with(
+                                    WindowedSerdes.timeWindowedSerdeFrom(String.class, Shop.WINDOW_SIZE.toMillis()),
+                                    Shop.SALES));
+        }
+    },
+
+    /** Repartitions orders by customer, and joins them with a table of customers that was filled before. */
+    ENRICHMENT {
+        @Override
+        void build(SourceStreams sources, String output) {
+            sources.orders()
+                    .selectKey((id, order) -> order.customer())
+                    .join(
+                            sources.builder().table(sources.topics().get(1), Consumed.with(TEXT, Shop.CUSTOMER)),
+                            Shipment::of,
+                            Joined.with(TEXT, Shop.ORDER, Shop.CUSTOMER))
+                    .to(output, Produced.with(TEXT, Shop.SHIPMENT));
+        }
+
+        @Override
+        boolean emitsUpdates() {
+            return false;
+        }
+    },
+
+    /** Filters out empty orders, and changes two fields of the others. */
+    CLEANUP {
+        @Override
+        void build(SourceStreams sources, String output) {
+            sources.orders()
+                    .filter((id, order) -> order.hasItems())
+                    .mapValues(Order::cleaned)
+                    .to(output, Produced.with(TEXT, Shop.ORDER));
+        }
+
+        @Override
+        boolean emitsUpdates() {
+            return false;
+        }
+    },
+
     /** Counts the words in lines of ten words. The sum of all counts is ten times the number of lines. */
     WORDCOUNT {
         @Override
@@ -59,7 +119,7 @@ public enum Workload {
         }
 
         @Override
-        boolean emitsCounts() {
+        boolean emitsUpdates() {
             return false;
         }
     },
@@ -127,7 +187,7 @@ public enum Workload {
         }
 
         @Override
-        boolean emitsCounts() {
+        boolean emitsUpdates() {
             return false;
         }
     },
@@ -151,7 +211,7 @@ public enum Workload {
         }
 
         @Override
-        boolean emitsCounts() {
+        boolean emitsUpdates() {
             return false;
         }
     };
@@ -161,24 +221,32 @@ public enum Workload {
     private static final Duration JOIN_DIFFERENCE = Duration.ofSeconds(5);
     static final Duration SESSION_GAP = Duration.ofSeconds(5);
 
+    /** Behind a repartitioning, Kafka Streams would otherwise drop most records of a backlog as late. */
+    private static final Duration GRACE = Duration.ofDays(1);
+
     /** The first character of an output value whose join partner was not found, which is an error. */
     private static final char NOT_FOUND = '-';
 
     abstract void build(SourceStreams sources, String output);
 
-    /** Returns the expected sum of the output: the sum of the last counts of all keys, or the number of records. */
+    /** Returns true if the values are the records of {@link Shop}. */
+    public boolean isJson() {
+        return this == ORDERS || this == ENRICHMENT || this == CLEANUP;
+    }
+
+    /** Returns the sum of the last counts of all keys, or the number of outputs. Does not apply to JSON workloads. */
     public long target(long records) {
         return records;
     }
 
-    /** Returns true if each output contains a count, which replaces the previous count of its key. */
-    boolean emitsCounts() {
+    /** Returns true if each output replaces the previous one with its key. */
+    boolean emitsUpdates() {
         return true;
     }
 
     /** Returns a number of inputs that takes several seconds to process. */
     public long defaultRecords() {
-        return this == WORDCOUNT ? 2_000_000 : 6_000_000;
+        return this == WORDCOUNT || isJson() ? 2_000_000 : 6_000_000;
     }
 
     /** Builds the topology for the given input and output topics. */
@@ -192,6 +260,10 @@ public enum Workload {
     record SourceStreams(StreamsBuilder builder, List<String> topics) {
         KStream<String, String> stream(int topic) {
             return builder.stream(topics.get(topic), Consumed.with(TEXT, TEXT));
+        }
+
+        KStream<String, Order> orders() {
+            return builder.stream(topics.get(0), Consumed.with(TEXT, Shop.ORDER));
         }
     }
 

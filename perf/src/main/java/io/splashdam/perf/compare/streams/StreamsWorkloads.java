@@ -32,6 +32,9 @@ public final class StreamsWorkloads {
     public List<ComparedWorkload> all() {
         var paced = new PacedCount(LATENCY_RATE, bench.amount(4_000, 6_000), bench.amount(10_000, 20_000));
         List<ComparedWorkload> all = new ArrayList<>(List.of(
+                throughput("JSON: orders by city and window", "orders", job(Workload.ORDERS, 300_000, 1_000_000)),
+                throughput("JSON: enrichment", "orders", job(Workload.ENRICHMENT, 300_000, 800_000)),
+                throughput("JSON: clean-up", "orders", job(Workload.CLEANUP, 600_000, 1_500_000)),
                 throughput("Word count", "lines", job(Workload.WORDCOUNT, 80_000, 200_000)),
                 throughput("Filter and map", "records", job(Workload.MAP, 1_200_000, 3_000_000)),
                 throughput("Windowed count", "records", job(Workload.WINDOW, 400_000, 800_000)),

@@ -1,9 +1,13 @@
 package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.perf.workload.Inputs;
+import io.splashdam.perf.workload.ShopLoop;
 import io.splashdam.perf.workload.Workload;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +18,7 @@ import java.util.Map;
  * is the cost of the streams engine.
  */
 final class HandWrittenLoop {
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = 3;
     private static final long WINDOW_MS = 10_000;
     private static final long GAP_MS = 5_000;
     private static final int TABLE = 1;
@@ -29,8 +33,11 @@ final class HandWrittenLoop {
 
     private record Input(int topic, long timestampMs, byte[] key, byte[] value) {}
 
-    /** Returns the inputs per second of the fastest of several rounds with the same inputs. */
-    static double perS(Workload workload, long count, long seed) {
+    /** Holds the rate of a round, and the CPU time of its thread. */
+    record Round(double perS, double cpuSPerMillion) {}
+
+    /** Returns the median of several rounds with the same inputs. */
+    static Round measure(Workload workload, long count, long seed) {
         List<Input> inputs = new ArrayList<>();
         Inputs.generate(
                 workload,
@@ -38,15 +45,33 @@ final class HandWrittenLoop {
                 seed,
                 (topic, timestampMs, key, value) ->
                         inputs.add(new Input(topic, timestampMs, key == null ? new byte[0] : key, value)));
-        double best = 0;
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        List<Round> rounds = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             long startNs = System.nanoTime();
+            long startCpuNs = threads.getCurrentThreadCpuTime();
             HandWrittenLoop loop = new HandWrittenLoop();
-            inputs.forEach(input -> loop.accept(workload, input));
-            best = Math.max(best, count / ((System.nanoTime() - startNs) / 1e9));
-            loop.expect(workload, count);
+            loop.run(workload, inputs);
+            rounds.add(new Round(
+                    count / ((System.nanoTime() - startNs) / 1e9),
+                    (threads.getCurrentThreadCpuTime() - startCpuNs) / 1e3 / count));
+            if (!workload.isJson()) {
+                loop.expect(workload, count);
+            }
         }
-        return best;
+        rounds.sort(Comparator.comparingDouble(Round::perS));
+        return rounds.get(ROUNDS / 2);
+    }
+
+    private void run(Workload workload, List<Input> inputs) {
+        if (workload.isJson()) {
+            ShopLoop.run(
+                    workload,
+                    loop -> inputs.forEach(in -> loop.append(in.topic(), in.timestampMs(), in.key(), in.value())),
+                    (key, value) -> outputs += key.length + value.length);
+        } else {
+            inputs.forEach(input -> accept(workload, input));
+        }
     }
 
     private void accept(Workload workload, Input in) {
@@ -62,6 +87,7 @@ final class HandWrittenLoop {
             case SESSIONS -> session(text(in.key()), in.timestampMs());
             case TABLEJOIN -> join(in);
             case STREAMJOIN -> meet(text(in.key()), text(in.value()));
+            default -> throw new IllegalArgumentException("Expected a workload of texts, but got " + workload);
         }
     }
 

@@ -1,8 +1,11 @@
 package io.splashdam.perf.embedded.streams;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.splashdam.perf.measure.Spread;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Holds the result of one run of a workload. {@code -o json} prints these names in snake_case.
@@ -18,7 +21,7 @@ import java.util.List;
  *     applies to {@code p95Us} to {@code maxUs}
  * @param longestGapMs longest time between two outputs that became visible one after the other; 0 if not measured
  * @param stateMb size of the state stores on disk when the output is complete
- * @param handLoopPerS inputs per second of one thread with a HashMap and no log; 0 if not measured
+ * @param loop the comparison with one thread that has a HashMap and no log
  * @param coldRecordsPerS {@code recordsPerS} of the first run of the workload, during which its code is compiled
  * @param coldCpuSPerMillion {@code cpuSPerMillion} of that run
  */
@@ -41,11 +44,45 @@ public record StreamsFigures(
         long maxUs,
         double longestGapMs,
         double stateMb,
-        double handLoopPerS,
+        @JsonUnwrapped Loop loop,
         double coldRecordsPerS,
         @JsonProperty("cold_cpu_s_per_million") double coldCpuSPerMillion) {
+    /**
+     * Holds the figures of the loop by hand, which runs after each run. All are medians, or 0 if there is no loop.
+     *
+     * @param rateRatio the rate of a run divided by that of its loop
+     * @param cpuRatio the CPU time for each input of a run divided by that of its loop
+     */
+    public record Loop(
+            @JsonProperty("hand_loop_per_s") double perS,
+            @JsonProperty("hand_loop_cpu_s_per_million") double cpuSPerMillion,
+            @JsonProperty("rate_to_loop") double rateRatio,
+            @JsonProperty("cpu_to_loop") double cpuRatio) {
+        static final Loop NONE = new Loop(0, 0, 0, 0);
+
+        static Loop of(StreamsFigures run, HandWrittenLoop.Round loop) {
+            return new Loop(
+                    loop.perS(),
+                    loop.cpuSPerMillion(),
+                    run.recordsPerS / loop.perS(),
+                    run.cpuSPerMillion / loop.cpuSPerMillion());
+        }
+
+        static Loop median(List<Loop> turns) {
+            return new Loop(
+                    median(turns, Loop::perS),
+                    median(turns, Loop::cpuSPerMillion),
+                    median(turns, Loop::rateRatio),
+                    median(turns, Loop::cpuRatio));
+        }
+
+        private static double median(List<Loop> turns, ToDoubleFunction<Loop> figure) {
+            return Spread.of(turns.stream().map(figure::applyAsDouble).toList()).median();
+        }
+    }
+
     /** Returns a copy with the figures with which this run is compared. */
-    StreamsFigures comparedWith(StreamsFigures cold, double perS) {
+    StreamsFigures comparedWith(StreamsFigures cold, Loop byHand) {
         return new StreamsFigures(
                 name,
                 guarantee,
@@ -65,7 +102,7 @@ public record StreamsFigures(
                 maxUs,
                 longestGapMs,
                 stateMb,
-                perS,
+                byHand,
                 cold.recordsPerS,
                 cold.cpuSPerMillion);
     }

@@ -1,5 +1,6 @@
 package io.splashdam.perf.embedded.streams;
 
+import io.splashdam.perf.embedded.streams.StreamsFigures.Loop;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.topology.PacedCount;
 import io.splashdam.perf.topology.RunFigures;
@@ -76,6 +77,7 @@ public final class StreamsLoad implements AutoCloseable {
     public StreamsFigures run(String name, long records, double rate, int warmUpRuns, int runs, PrintStream progress)
             throws LoadFailure {
         List<StreamsFigures> all = new ArrayList<>();
+        List<Loop> loops = new ArrayList<>();
         for (int run = 1; run <= warmUpRuns + runs; run++) {
             progress.printf(
                     "%s: run %d of %d%s%n", name, run, warmUpRuns + runs, run <= warmUpRuns ? " (warm-up)" : "");
@@ -91,14 +93,19 @@ public final class StreamsLoad implements AutoCloseable {
                     figures.longestGapMs(),
                     figures.rssMb());
             all.add(figures);
+            if (run > warmUpRuns) {
+                loops.add(runLoop(figures));
+            }
         }
-        StreamsFigures median = StreamsFigures.median(all.subList(warmUpRuns, all.size()));
-        if (name.equals(LATENCY)) {
-            return median.comparedWith(all.get(0), 0);
+        return StreamsFigures.median(all.subList(warmUpRuns, all.size())).comparedWith(all.get(0), Loop.median(loops));
+    }
+
+    private Loop runLoop(StreamsFigures run) {
+        if (run.name().equals(LATENCY)) {
+            return Loop.NONE;
         }
-        Workload workload = Workload.valueOf(name.toUpperCase(Locale.ROOT));
-        return median.comparedWith(
-                all.get(0), HandWrittenLoop.perS(workload, Math.min(HAND_LOOP_RECORDS, median.records()), seed));
+        Workload workload = Workload.valueOf(run.name().toUpperCase(Locale.ROOT));
+        return Loop.of(run, HandWrittenLoop.measure(workload, Math.min(HAND_LOOP_RECORDS, run.records()), seed));
     }
 
     private StreamsFigures runOnce(String name, long records, double rate) throws LoadFailure {
@@ -134,7 +141,7 @@ public final class StreamsLoad implements AutoCloseable {
                 us.getMaxValue(),
                 processing.longestGapMs(),
                 engine.lastStateBytes() / 1e6,
-                0,
+                Loop.NONE,
                 0,
                 0);
     }
