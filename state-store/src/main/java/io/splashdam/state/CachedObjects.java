@@ -137,7 +137,10 @@ final class CachedObjects {
         }
     }
 
-    /** Forgets the object of a slot that gets other bytes. The caller holds the lock until the slot has them. */
+    /**
+     * Forgets the object of a slot that gets other bytes. The caller holds the lock until the slot has them. The object
+     * counts until the next {@link #clear}, which thus also limits the lists of slots.
+     */
     void remove(int slot) {
         if (slot < objects.length) {
             objects[slot] = null;

@@ -11,16 +11,12 @@ final class ExpiredSegments {
     /** The size of an entry without its key and value. An entry in the cache of Kafka Streams is larger. */
     private static final int ENTRY_BYTES = 48;
 
-    /** Measuring objects means writing them, so it is done once for as many puts as this divides the cache. */
-    private static final int CACHE_BYTES_PER_OBJECT = 256;
-
     private final long cacheBytes;
 
     /** The growth of the store since {@link #wasFirstLive} was set. */
     private long grownBytes;
 
     private long wasFirstLive;
-    private long unmeasuredObjects;
 
     ExpiredSegments(long cacheBytes) {
         this.cacheBytes = cacheBytes;
@@ -31,22 +27,13 @@ final class ExpiredSegments {
         grownBytes += size(keyLength, newLength) - size(keyLength, oldLength);
     }
 
-    /** Counts an object. When its bytes are written and counted depends on the commits. */
-    void onObjectPut() {
-        unmeasuredObjects++;
-    }
-
     private static long size(int keyLength, int valueLength) {
         return valueLength < 0 ? 0 : (long) ENTRY_BYTES + keyLength + valueLength;
     }
 
     /** Returns the first segment to keep, given the first one that has not expired. */
-    long firstToKeep(long firstLive, RawStore store) {
-        if (unmeasuredObjects > cacheBytes / CACHE_BYTES_PER_OBJECT) {
-            store.writeObjects();
-            unmeasuredObjects = 0;
-        }
-        if (unmeasuredObjects > 0 || grownBytes < cacheBytes) {
+    long firstToKeep(long firstLive) {
+        if (grownBytes < cacheBytes) {
             return 0;
         }
         long first = wasFirstLive;

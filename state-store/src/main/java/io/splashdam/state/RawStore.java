@@ -117,7 +117,7 @@ public final class RawStore {
      * Runs a query on the caller's thread, which may be any thread. The task's thread excludes queries only while it
      * changes an entry, and never while it runs a function of the application or waits for a broker.
      *
-     * @param query must not use slots, leave a cursor open or call a serde, because the task's next change waits for it
+     * @param query must not use slots, leave a cursor open or deserialize, because the task's next change waits for it
      * @param ifClosed creates the exception that is thrown if the store has been closed
      */
     public <R> R read(Function<RawStore, R> query, Supplier<RuntimeException> ifClosed) {
@@ -606,7 +606,6 @@ public final class RawStore {
             expiry.onUpdate(slot, timestampMs);
         }
         writeCount++;
-        storeSegments.onObjectPut();
         objects.put(slot, timestampMs, value, format);
     }
 

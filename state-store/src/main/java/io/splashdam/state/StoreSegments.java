@@ -87,12 +87,6 @@ final class StoreSegments {
         }
     }
 
-    void onObjectPut() {
-        if (expired != null) {
-            expired.onObjectPut();
-        }
-    }
-
     /** Returns the next segment that may contain entries. It can be after the {@linkplain #last last} one. */
     long after(long segment) {
         return Objects.requireNonNullElse(used.higher(segment), Long.MAX_VALUE);
@@ -162,7 +156,11 @@ final class StoreSegments {
         restore();
         if (timeMs > streamTimeMs) {
             streamTimeMs = timeMs;
-            deleteBefore(expired == null ? firstLive() : expired.firstToKeep(firstLive(), store));
+            if (expired != null) {
+                // The growth of the store must not depend on which objects have been written.
+                store.writeObjects();
+            }
+            deleteBefore(expired == null ? firstLive() : expired.firstToKeep(firstLive()));
             if (index != null) {
                 index.expire(minRetainedMs());
             }

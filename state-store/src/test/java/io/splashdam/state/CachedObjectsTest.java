@@ -195,7 +195,7 @@ class CachedObjectsTest {
     }
 
     @Test
-    void expiredWindowsAreDeletedAtTheSameRecordWheneverTheStoreCommits() {
+    void expiredWindowsAreDeletedAtTheSameRecordAsWithBytes() {
         StoreSpec spec = new StoreSpec("rows", ValueLayout.PLAIN, true, StoreShape.window(500, false));
         List<StateStores> both = List.of(open(spec, 100_000), open(spec, 100_000));
         both.forEach(stores -> stores.store("rows").keepExpired());
@@ -206,10 +206,14 @@ class CachedObjectsTest {
                 RawStore store = both.get(side).store("rows");
                 int slot = new RawWindowStore(store).slot(key(0), 0, Integer.BYTES, i / 3 * 60_000L);
                 store.load();
-                store.putObject(slot, 0, "v".repeat(40 * (1 + i % 3)), text);
+                String value = "v".repeat(40 * (1 + i % 3));
+                if (side == 0) {
+                    store.put(slot, value.getBytes(UTF_8), 0, value.length());
+                } else {
+                    store.putObject(slot, 0, value, text);
+                }
                 isDeleted.get(side).add(store.hasDeleted(0));
             }
-            both.get(0).commit(Map.of());
         }
 
         assertThat(isDeleted.get(0).indexOf(true))

@@ -16,8 +16,9 @@ import org.apache.kafka.common.serialization.Serde;
  *
  * <ul>
  *   <li>Nothing changes it, or an object that it refers to.
- *   <li>Writing it does not fail, and reading these bytes returns an {@linkplain Object#equals equal} object.
- *   <li>That holds for any topic and headers, and no operator relies on headers that the serializer adds.
+ *   <li>Writing it does not fail, and reading these bytes returns an {@linkplain Object#equals equal} object, which
+ *       is written as the same bytes. A set or a map must therefore be written in a fixed order.
+ *   <li>That holds for any topic and headers, and the serializer adds no headers.
  *   <li>The serializer is thread-safe, because queries call it.
  * </ul>
  *

@@ -48,8 +48,9 @@ import org.jspecify.annotations.Nullable;
  * @param test returns true for the objects that are preserved
  */
 record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
-    // Jackson writes longer strings and numbers than it reads. These limits are well below its own.
-    private static final int MAX_CHARACTERS = 1_000_000;
+    // Jackson writes longer strings and numbers than it reads. These limits are well below its own. Longer strings
+    // could also fill the heap, because the size of kept objects is only estimated.
+    private static final int MAX_CHARACTERS = 10_000;
     private static final int MAX_DIGITS = 400;
 
     /** The text of a Year or YearMonth cannot always be parsed, and that of a ZonedDateTime depends on the zone's rules. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.serde;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -89,6 +90,19 @@ class ImmutableSerdeTest {
         assertThatThrownBy(() -> collect(ImmutableSerde.of(lossy), ImmutableSerdeTest::withItem))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("Basket[items=[Tea]] is read back as Basket[items=[tea]]");
+    }
+
+    @Test
+    void theDriverFindsEqualValuesWithDifferentBytes() {
+        AtomicInteger written = new AtomicInteger();
+        Serde<Basket> unstable = SimpleSerde.of(
+                basket -> (written.incrementAndGet() + "," + String.join(",", basket.items())).getBytes(UTF_8),
+                bytes -> new Basket(
+                        Stream.of(new String(bytes, UTF_8).split(",")).skip(1).toList()));
+
+        assertThatThrownBy(() -> collect(ImmutableSerde.of(unstable), ImmutableSerdeTest::withItem))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("have different bytes");
     }
 
     @ParameterizedTest

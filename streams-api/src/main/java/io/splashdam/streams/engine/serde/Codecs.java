@@ -53,11 +53,6 @@ public final class Codecs {
         return StandardCodecs.STRING.equals(codec) ? codec : new StateCodec<>(codec, store);
     }
 
-    /** Returns a codec that throws an {@link AssertionError} if the declaration of an {@link ImmutableSerde} is false. */
-    public static Codec<?> checking(Codec<?> codec) {
-        return codec instanceof DeclaredCodec<?> declared ? new DeclaredCodec<>(declared.inner(), true) : codec;
-    }
-
     /** Returns a codec of a store whose serde receives the headers of the current record instead of empty ones. */
     public static Codec<?> withCurrentHeaders(Codec<?> codec, Supplier<Headers> current) {
         if (codec instanceof HeadersCodec<?> values) {
@@ -82,7 +77,7 @@ public final class Codecs {
             Codec<?> inner = of(declared.inner(), calling);
             // Strings and numbers are cheap to convert, and the engine recognizes their codecs.
             boolean isNeeded = inner.whyConverted() != null && !inner.hasImmutableObjects();
-            return isNeeded ? new DeclaredCodec<>(inner, false) : inner;
+            return isNeeded ? new DeclaredCodec<>(inner, null) : inner;
         }
         if (serde instanceof CodecSerde<?> codec) {
             return codec;

@@ -2,43 +2,28 @@ package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.serde.ImmutableSerde;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import org.apache.kafka.common.header.Headers;
-import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /** The codec of an {@link ImmutableSerde}. It either lets the engine keep its objects, or checks that it could. */
 final class DeclaredCodec<T> implements Codec<T> {
-    /** A change of an object is noticed if this codec is used again before it has seen so many others. */
-    private static final int WATCHED_OBJECTS = 16;
-
     private final Codec<T> inner;
-
-    /** Null unless the declaration is checked. */
-    private final @Nullable Deque<Watched> watched;
-
+    private final @Nullable DeclarationCheck check;
     private @Nullable Headers currentHeaders;
 
-    private record Watched(Object object, @Nullable Object copy) {}
-
-    DeclaredCodec(Codec<T> inner, boolean isChecked) {
+    DeclaredCodec(Codec<T> inner, @Nullable DeclarationCheck check) {
         this.inner = inner;
-        this.watched = isChecked ? new ArrayDeque<>() : null;
-    }
-
-    Codec<T> inner() {
-        return inner;
+        this.check = check;
     }
 
     @Override
     public @Nullable String whyConverted() {
-        return watched != null ? "the test driver checks its declaration" : null;
+        return check != null ? "the test driver checks its declaration" : null;
     }
 
     @Override
     public boolean canKeep(Object value) {
-        return watched == null;
+        return check == null;
     }
 
     @Override
@@ -74,41 +59,11 @@ final class DeclaredCodec<T> implements Codec<T> {
         return value;
     }
 
-    // These are errors, so that no exception handler of the application hides them.
     private void check(@Nullable T value) {
-        if (watched == null || value == null) {
-            return;
-        }
-        for (Watched each : watched) {
-            if (!each.object().equals(each.copy())) {
-                throw broken(each.copy() + " has been changed to " + each.object() + ". Create a new value instead");
-            }
-        }
-        Object copy = copy(value);
-        if (!value.equals(copy)) {
-            throw broken(value + " is read back as " + copy + ", which is not equal. Correct the serde or equals()");
-        }
-        if (watched.size() == WATCHED_OBJECTS) {
-            watched.removeFirst();
-        }
-        watched.addLast(new Watched(value, copy));
-    }
-
-    private @Nullable Object copy(T value) {
-        ByteSink bytes = new ByteSink(0);
-        inner.setHeaders(new RecordHeaders());
-        try {
-            return inner.serializeNullable(value, bytes) ? inner.deserialize(bytes.array(), 0, bytes.size()) : null;
-        } catch (RuntimeException e) {
-            return e;
-        } finally {
+        if (check != null && value != null) {
+            check.check(inner, value);
             inner.setHeaders(currentHeaders);
         }
-    }
-
-    private AssertionError broken(String how) {
-        return new AssertionError(
-                name() + " is declared as an ImmutableSerde, but " + how + ", or remove the declaration");
     }
 
     @Override

@@ -75,7 +75,7 @@ public record HeadersCodec<T>(Codec<T> inner, Supplier<Headers> current) impleme
 
     @Override
     public Codec<T> format() {
-        return inner instanceof StateCodec || inner instanceof DeclaredCodec ? new HeadersCodec<>(inner.format(), current) : this;
+        return inner.format().equals(inner) ? this : new HeadersCodec<>(inner.format(), current);
     }
 
     @Override

@@ -67,7 +67,7 @@ record WindowedCodec<T>(Codec<T> inner, long sizeMs) implements Codec<Windowed<T
 
     @Override
     public Codec<Windowed<T>> format() {
-        return inner instanceof StateCodec || inner instanceof DeclaredCodec ? new WindowedCodec<>(inner.format(), sizeMs) : this;
+        return inner.format().equals(inner) ? this : new WindowedCodec<>(inner.format(), sizeMs);
     }
 
     @Override

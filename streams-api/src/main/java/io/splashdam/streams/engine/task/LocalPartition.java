@@ -48,6 +48,10 @@ public final class LocalPartition {
         return partition.topic();
     }
 
+    boolean isInCycle() {
+        return cycle != null;
+    }
+
     void setCycle(ReturningRecords records) {
         cycle = records;
     }

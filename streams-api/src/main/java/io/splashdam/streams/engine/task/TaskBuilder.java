@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.serde.DeclarationCheck;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
@@ -73,6 +74,7 @@ public final class TaskBuilder {
     private final Map<String, Object> shared = new HashMap<>();
     private final Map<String, Drops> drops = new HashMap<>();
     private final Map<String, SinkTarget> packed = new HashMap<>();
+    private final DeclarationCheck declarations = new DeclarationCheck();
     private final DelayedStores delayedStores = new DelayedStores();
     private final Map<String, Header> changelogHeaders = new HashMap<>();
     private final FailurePolicy policy;
@@ -349,7 +351,7 @@ public final class TaskBuilder {
     }
 
     private Codec<?> checked(Codec<?> values) {
-        return environment.commitsEachRecord() ? Codecs.checking(values) : values;
+        return environment.commitsEachRecord() ? declarations.of(values) : values;
     }
 
     /** Returns the context of a source, which is connected to no store. */

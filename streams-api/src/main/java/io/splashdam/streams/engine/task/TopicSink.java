@@ -79,7 +79,7 @@ final class TopicSink implements Operator {
         this.keyEndBytes = node.partitioner() instanceof KeyPrefixPartitioner prefix ? prefix.withoutLastBytes() : 0;
         this.isHandlingRefusals = target.mayRefuseLater() && policy.handlesRefusals();
         this.usesHeaders = format.usesHeaders();
-        this.keepsObjects = target.keepsObjects() && format.value().whyConverted() == null;
+        this.keepsObjects = format.value().whyConverted() == null;
         this.bytesWithoutKey = (long) taskPartition * STICKY_BYTES;
     }
 
@@ -170,7 +170,7 @@ final class TopicSink implements Operator {
             value.clear();
             changes.encode(in, format.value(), value);
             out.value().wrap(value.array(), 0, value.size(), format.value());
-        } else if (!keepsObjects || !keep(in.value())) {
+        } else if (!keepsObjects || !target.keepsObjects() || !keep(in.value())) {
             serialize(in.value(), format.value(), value, out.value());
         }
     }
