@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.SlotList;
 import io.splashdam.streams.engine.operator.Drops;
@@ -32,7 +32,7 @@ public final class SelfJoin implements Operator {
     private final JoinWindows windows;
     private final StreamStreamJoin.Joiner joiner;
     private final Codec<?> keySerde;
-    private final Codec<?> valueSerde;
+    private final StoreValues values;
     private final ByteSink key = new ByteSink(64);
     private final SlotList found = new SlotList();
     private long streamTimeMs = TaskProgress.NONE;
@@ -47,7 +47,7 @@ public final class SelfJoin implements Operator {
         this.windows = windows;
         this.joiner = joiner;
         this.keySerde = context.keyCodec(side.store(), side.keySerde());
-        this.valueSerde = context.valueCodec(side.store(), side.valueSerde());
+        this.values = new StoreValues(context.store(side.store()), context.valueCodec(side.store(), side.valueSerde()));
         store.keepIndex(windows.size());
         taskProgress.keepTime(side.store(), () -> streamTimeMs, ms -> streamTimeMs = Math.max(streamTimeMs, ms));
     }
@@ -107,11 +107,7 @@ public final class SelfJoin implements Operator {
     }
 
     private @Nullable Object value(int index) {
-        RawStore entries = store.entries();
-        int slot = found.slot(index);
-        return entries.isPresent(slot)
-                ? valueSerde.deserialize(entries.arena(), entries.valueAt(slot), entries.valueLength(slot))
-                : null;
+        return values.get(found.slot(index));
     }
 
     private Row joined(Row in, @Nullable Object left, @Nullable Object right, long otherMs) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
@@ -44,7 +45,7 @@ public final class StreamStreamJoin implements Operator {
     private final Codec<?> otherKeySerde;
 
     private final Codec<?> valueSerde;
-    private final Codec<?> otherSerde;
+    private final StoreValues otherValues;
     private final long beforeMs;
     private final long afterMs;
     private final boolean isExact;
@@ -124,7 +125,8 @@ public final class StreamStreamJoin implements Operator {
         this.keySerde = context.keyCodec(plan.mine().store(), plan.mine().keySerde());
         this.otherKeySerde = context.keyCodec(plan.other().store(), plan.other().keySerde());
         this.valueSerde = context.valueCodec(plan.mine().store(), plan.mine().valueSerde());
-        this.otherSerde = context.valueCodec(plan.other().store(), plan.other().valueSerde());
+        this.otherValues = new StoreValues(
+                context.store(plan.other().store()), context.valueCodec(plan.other().store(), plan.other().valueSerde()));
         others.keepIndex(plan.windows().size());
         if (plan.waiting() != null && plan.isLeft()) {
             taskProgress.keepTime(plan.waiting(), time::streamTimeMs, time::advance);
@@ -236,9 +238,7 @@ public final class StreamStreamJoin implements Operator {
                 if (waiting != null) {
                     waiting.removeMatched(found.timeMs(i), !plan.isLeft(), otherKey.toArray(otherKeySerde, key));
                 }
-                Object other =
-                        otherSerde.deserialize(entries.arena(), entries.valueAt(slot), entries.valueLength(slot));
-                emit(in, other, Math.max(timestampMs, found.timeMs(i)));
+                emit(in, otherValues.get(slot), Math.max(timestampMs, found.timeMs(i)));
             }
         }
         if (!hasMatched && plan.isOuter()) {
@@ -344,7 +344,7 @@ public final class StreamStreamJoin implements Operator {
      */
     private void release(WaitingRecords.Waiting waited, @Nullable Row in) {
         Field waitedKey = Field.of(waited.key(), keySerdeOf(waited));
-        Codec<?> serde = waited.isLeft() == plan.isLeft() ? valueSerde : otherSerde;
+        Codec<?> serde = waited.isLeft() == plan.isLeft() ? valueSerde : otherValues.codec();
         for (byte[] bytes : waited.values()) {
             Row row = new Row(waitedKey, Field.of(bytes, serde), waited.timestampMs(), List.of(), null);
             Field joined;
