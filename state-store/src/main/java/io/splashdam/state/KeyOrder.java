@@ -1,6 +1,8 @@
 package io.splashdam.state;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Sorts the unwritten slots of a cache by the beginning of their keys, because RocksDB inserts ascending keys faster.
@@ -14,10 +16,13 @@ final class KeyOrder {
 
     private KeyOrder() {}
 
-    /** Returns the slots in the lower halves of the elements. */
-    static long[] ofUnwritten(StoreCache cache) {
-        long[] slots = new long[cache.unwrittenCount()];
-        Arrays.setAll(slots, cache::unwrittenSlot);
+    /** Returns the needed slots in the lower halves of the elements. */
+    static long[] ofUnwritten(StoreCache cache, IntPredicate isNeeded) {
+        long[] slots = IntStream.range(0, cache.unwrittenCount())
+                .map(cache::unwrittenSlot)
+                .filter(isNeeded)
+                .asLongStream()
+                .toArray();
         sort(cache, slots, 0, slots.length, 0);
         return slots;
     }

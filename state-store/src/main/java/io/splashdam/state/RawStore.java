@@ -43,6 +43,7 @@ public final class RawStore {
     private final StoreCache cache;
     private final StoreSegments storeSegments;
     private final CachedObjects objects;
+    private final WrittenTimes written;
     private @Nullable LongUnaryOperator clock;
 
     /** The slots that are not in the backend yet, by key. Guarded by {@link #lock}, because queries fill it. */
@@ -76,6 +77,7 @@ public final class RawStore {
         this.limit = new CacheLimit(size, spec.type() == StoreType.BuiltIn.PERSISTENT);
         this.storeSegments = new StoreSegments(this);
         this.objects = new CachedObjects(cache, limit, storeSegments, spec.layout().prefixBytes());
+        this.written = new WrittenTimes(spec.shape(), backend, index);
         this.external = backend.external(index);
         if (external != null) {
             this.versionChanges = external.changes();
@@ -276,7 +278,7 @@ public final class RawStore {
     private byte @Nullable [] value(byte[] key) {
         int slot = cache.find(key, 0, key.length);
         if (slot < 0 || cache.valueLength(slot) == StoreCache.UNKNOWN) {
-            byte[] value = backend.get(index, key, 0, key.length);
+            byte[] value = backendValue(key, 0, key.length);
             if (value != null) {
                 limit.onFound();
             }
@@ -444,7 +446,16 @@ public final class RawStore {
      * heap.
      */
     private byte @Nullable [] backendValue(int slot) {
-        return backend.get(index, cache.arena(), cache.keyAt(slot), cache.keyLength(slot));
+        return backendValue(cache.arena(), cache.keyAt(slot), cache.keyLength(slot));
+    }
+
+    private byte @Nullable [] backendValue(byte[] key, int at, int length) {
+        return written.mayContain(spec.shape().timeMs(key, at, length)) ? backend.get(index, key, at, length) : null;
+    }
+
+    /** Returns the {@linkplain StoreShape#timeMs time} in the key of a slot. */
+    private long timeMs(int slot) {
+        return spec.shape().timeMs(cache.arena(), cache.keyAt(slot), cache.keyLength(slot));
     }
 
     /**
@@ -478,7 +489,11 @@ public final class RawStore {
      * #MULTI_GET_KEYS} keys (RocksCallsBenchmark).
      */
     public void load() {
-        int count = cache.stillUnknown();
+        if (!cache.hasUnknown()) {
+            return;
+        }
+        written.read();
+        int count = cache.stillUnknown(slot -> written.mayContain(timeMs(slot)));
         for (int from = 0; from < count; from += MULTI_GET_KEYS) {
             load(from, Math.min(MULTI_GET_KEYS, count - from));
         }
@@ -738,11 +753,14 @@ public final class RawStore {
                     "Expected store " + name() + " to have no uncommitted changes, but found " + cache.dirtyCount());
         }
         byte[] below = deletedBelow;
-        for (long sorted : KeyOrder.ofUnwritten(cache)) {
-            // The range deletion removes the others.
-            if (below == null || !isBelow(below, (int) sorted)) {
-                cache.addTo(write, index, (int) sorted);
-            }
+        // The range deletion removes the entries below its bound.
+        long[] slots = KeyOrder.ofUnwritten(
+                cache,
+                slot -> (below == null || !isBelow(below, slot))
+                        && (cache.valueLength(slot) >= 0 || written.mayContain(timeMs(slot))));
+        for (long sorted : slots) {
+            written.onWrite(timeMs((int) sorted));
+            cache.addTo(write, index, (int) sorted);
         }
         if (below != null) {
             write.deleteRange(index, NO_BYTES, below);
@@ -802,6 +820,11 @@ public final class RawStore {
 
     boolean hasUncommitted() {
         return cache.dirtyCount() > 0 || (external != null && external.changes().count() > 0);
+    }
+
+    /** Called before a restore writes to the backend, which the cache does not notice. */
+    void onRestoring() {
+        written.reset();
     }
 
     void clear() {

@@ -41,7 +41,7 @@ public final class RestoredEntries {
 
     /** Adds all entries to a write, and forgets them. */
     public void moveTo(StateWrite write) {
-        for (long sorted : KeyOrder.ofUnwritten(entries)) {
+        for (long sorted : KeyOrder.ofUnwritten(entries, slot -> true)) {
             entries.addTo(write, store, (int) sorted);
         }
         entries.clear();

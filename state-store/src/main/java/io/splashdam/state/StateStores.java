@@ -256,6 +256,7 @@ public final class StateStores implements AutoCloseable {
 
     /** Begins a write that restores entries directly in the backend. There may be no uncommitted changes. */
     public StateWrite restoreWrite() {
+        stores.forEach(RawStore::onRestoring);
         return backend.write();
     }
 

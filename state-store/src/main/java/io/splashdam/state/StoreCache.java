@@ -1,6 +1,7 @@
 package io.splashdam.state;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 /**
  * The entries of a store that are on the heap. These are entries that have changed since the last commit (dirty),
@@ -244,12 +245,23 @@ final class StoreCache {
         return slot;
     }
 
-    /** Returns the number of slots that must be loaded. Slots that were written in the meantime are excluded. */
-    int stillUnknown() {
+    boolean hasUnknown() {
+        return unknownCount > 0;
+    }
+
+    /**
+     * Returns the number of slots that must be loaded. Slots that were written in the meantime are excluded.
+     *
+     * @param mayExist returns false for a slot whose key is not in the backend. It becomes {@link #ABSENT}
+     */
+    synchronized int stillUnknown(IntPredicate mayExist) {
         int kept = 0;
         for (int i = 0; i < unknownCount; i++) {
-            if (fields[(unknown[i] << SLOT_SHIFT) + VALUE_LENGTH] == UNKNOWN) {
-                unknown[kept++] = unknown[i];
+            int slot = unknown[i];
+            if (valueLength(slot) == UNKNOWN && mayExist.test(slot)) {
+                unknown[kept++] = slot;
+            } else if (valueLength(slot) == UNKNOWN) {
+                fields[(slot << SLOT_SHIFT) + VALUE_LENGTH] = ABSENT;
             }
         }
         unknownCount = kept;
