@@ -32,6 +32,9 @@ final class CacheLimit {
     /** Range queries sort and copy the unwritten entries, so that many writes after one of them are small. */
     private static final int SMALL_WRITES = 256;
 
+    /** Windows begin at few times, so the age of the oldest one can seem to be only half of what it is. */
+    private static final int ESTIMATE_TOLERANCE = 2;
+
     private final long ownBytes;
     private final long uncommittedBytes;
     private final long unwrittenBytes;
@@ -84,8 +87,7 @@ final class CacheLimit {
             release();
         } else if (usedBytes > bytes()) {
             if (found * ENTRIES_PER_FOUND >= entries && pool.heap() == HeapState.FREE) {
-                wantedBytes = Math.min(MAX_BORROWED_BYTES, 2 * bytes() - ownBytes);
-                pool.request(this, wantedBytes);
+                borrow(pool, 2 * bytes());
                 // If the keys do not fit, large writes save little, and those of all tasks would form one pause.
                 if (usedBytes > bytes()) {
                     smallWritesLeft = SMALL_WRITES;
@@ -93,6 +95,29 @@ final class CacheLimit {
             }
             found = 0;
         }
+    }
+
+    /**
+     * Lets a full cache of windows or sessions grow, if they may then expire before they have to be written.
+     *
+     * @param passedShare how much of its life the oldest unwritten entry has behind it
+     */
+    void onExpiring(long usedBytes, double passedShare) {
+        long maxBytes = unwrittenBytes();
+        boolean mayFit = usedBytes <= ESTIMATE_TOLERANCE * passedShare * maxBytes;
+        if (pool != null && mayFit && bytes() < maxBytes && pool.heap() == HeapState.FREE) {
+            borrow(pool, Math.min(maxBytes, 2 * bytes()));
+        }
+    }
+
+    private void borrow(CachePool from, long totalBytes) {
+        wantedBytes = Math.min(MAX_BORROWED_BYTES, totalBytes - ownBytes);
+        from.request(this, wantedBytes);
+    }
+
+    /** Returns how much may be left after entries have been dropped. Less room would not be worth copying the others. */
+    long maxRetainedBytes() {
+        return Math.min(bytes(), unwrittenBytes()) / 4 * 3;
     }
 
     /** Returns what has been borrowed. */

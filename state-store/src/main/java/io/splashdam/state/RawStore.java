@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +78,8 @@ public final class RawStore {
         this.backend = backend;
         this.limit = new CacheLimit(size, spec.type() == StoreType.BuiltIn.PERSISTENT);
         this.storeSegments = new StoreSegments(this);
-        this.objects = new CachedObjects(cache, limit, storeSegments, spec.layout().prefixBytes());
+        this.objects =
+                new CachedObjects(cache, limit, storeSegments, spec.layout().prefixBytes());
         this.written = new WrittenTimes(spec.shape(), backend, index);
         this.external = backend.external(index);
         if (external != null) {
@@ -161,6 +164,15 @@ public final class RawStore {
      */
     public void keepRestored() {
         storeSegments.keepRestored();
+    }
+
+    /**
+     * Declares that an operator reads no entry that has expired at its stream time, and that it {@linkplain
+     * RawWindowStore#advance advances} the store to that time after a restart. Entries that have expired for all such
+     * operators are then dropped before their segment is deleted.
+     */
+    public void addKeptTime(LongSupplier timeMs) {
+        storeSegments.addKeptTime(timeMs);
     }
 
     /** Returns the end of the first segment with entries that ends after a time, or -1 if no other segment follows it. */
@@ -723,6 +735,38 @@ public final class RawStore {
     /** Returns true if a commit alone does not make room. */
     boolean needsWrite() {
         return cache.sizeBytes() + versionBytes() > limit.bytes() || cache.unwrittenBytes() > limit.unwrittenBytes();
+    }
+
+    /**
+     * Tries to make room in a window or session store without a write, so that entries that expire soon never reach the
+     * backend (ADR 111). All changes must have been committed, and all slots become invalid.
+     *
+     * @return false if the store still {@linkplain #needsWrite needs a write}
+     */
+    boolean avoidWrite() {
+        if (spec.shape().kind().suffixBytes() == 0 || external != null) {
+            return false;
+        }
+        if (!dropObsolete() && cache.unwrittenCount() > 0) {
+            limit.onExpiring(cache.sizeBytes(), storeSegments.passedShareOfLife(timeMs(cache.unwrittenSlot(0))));
+        }
+        return !needsWrite();
+    }
+
+    private boolean dropObsolete() {
+        load();
+        long firstReadMs = storeSegments.firstReadableMs();
+        IntPredicate isNeeded = slot -> {
+            long timeMs = timeMs(slot);
+            // A change must replace what the backend has, even if it is a deletion or has expired.
+            return (cache.valueLength(slot) >= 0 && timeMs >= firstReadMs)
+                    || (cache.isUnwritten(slot) && written.mayContain(timeMs));
+        };
+        synchronized (lock()) {
+            clearSorted();
+            objects.clear();
+            return cache.retain(isNeeded, limit.maxRetainedBytes(), limit.bytes());
+        }
     }
 
     long unwrittenBytes() {

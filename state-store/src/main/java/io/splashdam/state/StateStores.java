@@ -158,11 +158,8 @@ public final class StateStores implements AutoCloseable {
      * @param nowMs the time at which the stores were in sync with their changelogs, or {@link StateBackend#NO_TIME}
      */
     public void commit(Map<String, Long> moved, long nowMs) {
-        boolean needsWrite = false;
-        for (RawStore store : stores) {
-            store.adaptLimit();
-            needsWrite |= store.needsWrite();
-        }
+        stores.forEach(RawStore::adaptLimit);
+        List<RawStore> full = stores.stream().filter(RawStore::needsWrite).toList();
         if (!isCommitting) {
             writeThrough();
             stores.forEach(RawStore::onCommitted);
@@ -174,7 +171,7 @@ public final class StateStores implements AutoCloseable {
             external.onCommitted(next == null ? external.position() : next, nowMs);
         });
         committedMs = nowMs;
-        if (needsWrite && !hasUncommitted()) {
+        if (!full.isEmpty() && !hasUncommitted() && !full.stream().allMatch(RawStore::avoidWrite)) {
             write(nowMs);
         }
     }

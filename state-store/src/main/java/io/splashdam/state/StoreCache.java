@@ -1,6 +1,7 @@
 package io.splashdam.state;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.IntPredicate;
 
 /**
@@ -12,7 +13,7 @@ import java.util.function.IntPredicate;
  * of dirty and unknown slots, are not for them.
  *
  * <p>The hash table uses open addressing, and its keys and values are slices of one byte
- * array. An entry keeps its slot until {@link #trim}. Entries are dropped by copying the remaining ones, so there is no
+ * array. An entry keeps its slot until {@link #trim} or {@link #retain}. Entries are dropped by copying the remaining ones, so there is no
  * fragmentation.
  *
  * <pre>
@@ -381,16 +382,23 @@ final class StoreCache {
                 dirty = Arrays.copyOf(dirty, dirtyCount * 2);
             }
             dirty[dirtyCount++] = slot;
-            int entryBytes = ENTRY_BYTES + keyLength(slot) + fields[(slot << SLOT_SHIFT) + VALUE_CAPACITY];
-            dirtyBytes += entryBytes;
+            dirtyBytes += entryBytes(slot);
             if ((marks & UNWRITTEN) == 0) {
-                if (unwrittenCount == unwritten.length) {
-                    unwritten = Arrays.copyOf(unwritten, unwrittenCount * 2);
-                }
-                unwritten[unwrittenCount++] = slot;
-                unwrittenBytes += entryBytes;
+                addUnwritten(slot);
             }
         }
+    }
+
+    private void addUnwritten(int slot) {
+        if (unwrittenCount == unwritten.length) {
+            unwritten = Arrays.copyOf(unwritten, unwrittenCount * 2);
+        }
+        unwritten[unwrittenCount++] = slot;
+        unwrittenBytes += entryBytes(slot);
+    }
+
+    private int entryBytes(int slot) {
+        return ENTRY_BYTES + keyLength(slot) + fields[(slot << SLOT_SHIFT) + VALUE_CAPACITY];
     }
 
     byte[] arena() {
@@ -524,17 +532,45 @@ final class StoreCache {
             throw new IllegalStateException("Expected nothing unwritten or unknown before a trim, but found "
                     + unwrittenCount + " unwritten and " + unknownCount + " unknown entries");
         }
+        BitSet needed = new BitSet(slots);
         int first = slots;
         int keptCount = 0;
         int keptBytes = 0;
         while (first > 0 && keptBytes + (long) keptCount * ENTRY_BYTES < maxBytes / 2) {
             if (isRecentlyUsed(--first)) {
+                needed.set(first);
                 keptCount++;
                 keptBytes += keyLength(first) + neededCapacity(first);
             }
         }
+        keep(needed, keptBytes, maxBytes);
+    }
+
+    /**
+     * Drops the entries that are not needed, even if they are unwritten, but only if the others have at most {@code
+     * maxLeftBytes}. All slots then become invalid. No entry may be dirty or unknown.
+     *
+     * @return false if nothing has been dropped
+     */
+    synchronized boolean retain(IntPredicate isNeeded, long maxLeftBytes, long maxBytes) {
+        BitSet needed = new BitSet(slots);
+        long keptBytes = 0;
+        for (int slot = 0; slot < slots; slot++) {
+            if (isNeeded.test(slot)) {
+                needed.set(slot);
+                keptBytes += keyLength(slot) + neededCapacity(slot);
+            }
+        }
+        if (keptBytes + (long) needed.cardinality() * ENTRY_BYTES > maxLeftBytes) {
+            return false;
+        }
+        keep(needed, (int) keptBytes, maxBytes);
+        return true;
+    }
+
+    private void keep(BitSet needed, int keptBytes, long maxBytes) {
         byte[] kept = new byte[keptBytes];
-        moveRecentlyUsed(first, kept);
+        move(needed, kept);
         if (allocatedBytes() > 2 * Math.max(FIRST_ARENA_BYTES, maxBytes)) {
             shrinkTo(kept);
         } else {
@@ -542,9 +578,18 @@ final class StoreCache {
             System.arraycopy(kept, 0, arena, 0, used);
             Arrays.fill(table, 0L);
         }
+        unwrittenCount = 0;
+        unwrittenBytes = 0;
         for (int slot = 0; slot < slots; slot++) {
             addToTable((long) KeyBytes.hash(arena, keyAt(slot), keyLength(slot)) << 32 | (slot + 1));
+            if (isUnwritten(slot)) {
+                addUnwritten(slot);
+            }
         }
+    }
+
+    boolean isUnwritten(int slot) {
+        return (fields[(slot << SLOT_SHIFT) + MARKS] & UNWRITTEN) != 0;
     }
 
     private boolean isRecentlyUsed(int slot) {
@@ -555,13 +600,13 @@ final class StoreCache {
         return (Math.max(0, valueLength(slot)) + 7) & ~7;
     }
 
-    /** Gives the lowest slots to the recently used entries from {@code first} on, and copies their bytes. */
-    private void moveRecentlyUsed(int first, byte[] into) {
+    /** Gives the lowest slots to the needed entries, and copies their bytes. */
+    private void move(BitSet needed, byte[] into) {
         int end = slots;
         slots = 0;
         used = 0;
-        for (int slot = first; slot < end; slot++) {
-            if (isRecentlyUsed(slot)) {
+        for (int slot = 0; slot < end; slot++) {
+            if (needed.get(slot)) {
                 int valueAt = used + keyLength(slot);
                 System.arraycopy(arena, keyAt(slot), into, used, keyLength(slot));
                 System.arraycopy(arena, valueAt(slot), into, valueAt, Math.max(0, valueLength(slot)));
@@ -571,7 +616,7 @@ final class StoreCache {
                 fields[fieldsAt + VALUE_AT] = valueAt;
                 fields[fieldsAt + VALUE_LENGTH] = valueLength(slot);
                 fields[fieldsAt + VALUE_CAPACITY] = neededCapacity(slot);
-                fields[fieldsAt + MARKS] = 0;
+                fields[fieldsAt + MARKS] = isUnwritten(slot) ? UNWRITTEN : 0;
                 fields[fieldsAt + BEFORE_AT] = 0;
                 used = valueAt + neededCapacity(slot);
             }

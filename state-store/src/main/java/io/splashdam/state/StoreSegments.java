@@ -1,9 +1,12 @@
 package io.splashdam.state;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,8 @@ final class StoreSegments {
 
     /** The segments that may contain entries. There can be years between them, and before the first watermark. */
     private final NavigableSet<Long> used = new ConcurrentSkipListSet<>();
+
+    private final List<LongSupplier> keptTimesMs = new ArrayList<>();
 
     private long lastUsed = -1;
     private volatile boolean isRestored;
@@ -291,6 +296,31 @@ final class StoreSegments {
         boolean isLimitKept =
                 usesWatermarks || keepsLimit || (store.hasClock() && shape.kind() == StoreShape.Kind.SESSION);
         return isLimitKept ? minMs : minMs + 1;
+    }
+
+    /** Implements {@link RawStore#addKeptTime}. */
+    void addKeptTime(LongSupplier timeMs) {
+        keptTimesMs.add(timeMs);
+    }
+
+    /**
+     * Returns a time before which no entry can be read again. An expired entry whose segment remains does not count,
+     * because it returns if a restart sets the time back, unless the operators keep their times.
+     */
+    long firstReadableMs() {
+        long keptMs =
+                keptTimesMs.stream().mapToLong(LongSupplier::getAsLong).min().orElse(UNKNOWN_MS);
+        long retainedMs = Math.min(minRetainedMs(), Math.max(0, keptMs) - shape.retentionMs());
+        long firstMs = Math.max(firstKept * shape.segmentMs(), retainedMs);
+        // The final result of a session is read one millisecond after it has expired.
+        return firstMs > 0 ? firstMs - 1 : Long.MIN_VALUE;
+    }
+
+    /** Estimates how much of its time in the store an entry has behind it, as a number from 0 to about 1. */
+    double passedShareOfLife(long timeMs) {
+        double lifeMs =
+                shape.retentionMs() + (keptTimesMs.isEmpty() || expired != null ? (double) shape.segmentMs() : 1);
+        return (streamTimeMs - (double) timeMs) / lifeMs;
     }
 
     /** Returns the last segment that may contain entries, or -1 if there is none. */

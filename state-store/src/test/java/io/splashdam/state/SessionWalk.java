@@ -59,7 +59,9 @@ public final class SessionWalk {
     private void put(RawSessionStore store, byte[] key, long startMs, long endMs, byte @Nullable [] value) {
         store.put(key, startMs, endMs, value);
         streamTimeMs = Math.max(streamTimeMs, endMs);
-        if (endMs / shape.segmentMs() < Math.max(0, streamTimeMs - shape.retentionMs()) / shape.segmentMs()) {
+        long firstSegment = Math.max(0, streamTimeMs - shape.retentionMs()) / shape.segmentMs();
+        model.removeIf(entry -> entry.endMs() / shape.segmentMs() < firstSegment);
+        if (endMs / shape.segmentMs() < firstSegment) {
             return;
         }
         model.removeIf(

@@ -83,7 +83,9 @@ public final class WindowWalk {
             return;
         }
         streamTimeMs = Math.max(streamTimeMs, startMs);
-        if (startMs / shape.segmentMs() < Math.max(0, streamTimeMs - shape.retentionMs()) / shape.segmentMs()) {
+        long firstSegment = Math.max(0, streamTimeMs - shape.retentionMs()) / shape.segmentMs();
+        model.removeIf(entry -> entry.startMs() / shape.segmentMs() < firstSegment);
+        if (startMs / shape.segmentMs() < firstSegment) {
             return;
         }
         if (!shape.retainsDuplicates()) {

@@ -84,6 +84,7 @@ public final class SessionAggregate implements Operator {
             store.useWatermarks();
         }
         taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::resume);
+        table.store().addKeptTime(() -> streamTimeMs);
         this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
         table.declareHeld(clock, store::latestEndMs, () -> streamTimeMs - graceMs - gapMs);
     }
