@@ -28,6 +28,7 @@ public final class RawWindowStore {
     private final RawStore store;
     private final StoreSegments storeSegments;
     private final boolean retainsDuplicates;
+    private final ExpectedKeys expected = new ExpectedKeys();
     private byte[] composed = new byte[64];
 
     /** Creates a view of {@code store}. */
@@ -116,11 +117,16 @@ public final class RawWindowStore {
         return store.slot(composed, 0, size);
     }
 
-    /** Makes the next {@link RawStore#load} load a window that is likely to be used soon. Changes no result. */
-    public void readAhead(byte[] bytes, int at, int length, long startMs) {
+    /** Notes a window that is likely to be passed to {@link #slot} after those that have been noted before. */
+    public void expect(byte[] bytes, int at, int length, long startMs) {
         // compose may replace the array, so it must be called before the array is read.
         int size = compose(startMs / segmentMs(), bytes, at, length, startMs, 0);
-        store.slot(composed, 0, size);
+        expected.add(composed, size);
+    }
+
+    /** Loads the {@linkplain #expect expected} windows like {@link RawStore#readAhead}. Changes no result. */
+    public void readAhead() {
+        expected.readAhead(store);
     }
 
     private int compose(long segment, byte[] bytes, int at, int length, long startMs, int number) {

@@ -40,6 +40,11 @@ public final class WindowWalk {
         baseMs += random.nextInt(4_000);
         byte[] key = keys[random.nextInt(keys.length)];
         long atMs = Math.max(0, baseMs - random.nextInt(random.nextInt(4) == 0 ? 400_000 : 10_000)) / 500 * 500;
+        if (baseMs % 3 == 0) {
+            store.expect(key, 0, key.length, atMs);
+            store.expect(key, 0, key.length, baseMs);
+            store.readAhead();
+        }
         switch (random.nextInt(6)) {
             case 0, 1, 2 -> put(store, key, atMs, value());
             case 3 -> put(store, key, atMs, null);

@@ -143,11 +143,11 @@ final class WindowSlots {
         for (int row = next.from(); row < next.to() && left > 0; row++) {
             long timestampMs = keys.isNull(row) ? -1 : next.batch().timestampMs(row);
             for (long start = firstStartMs(timestampMs); start >= 0 && start <= timestampMs; start += advanceMs) {
-                store.readAhead(keys.bytes(), keys.at(row), keys.length(row), start);
+                store.expect(keys.bytes(), keys.at(row), keys.length(row), start);
                 left--;
             }
         }
-        store.entries().load();
+        store.readAhead();
     }
 
     /** Finds the open windows of a record with a key, after {@link #advance}. Returns their number. */
