@@ -41,7 +41,7 @@ final class IsoTimes {
     private IsoTimes() {}
 
     static void addTo(SimpleModule module) {
-        add(module, Instant.class, Instant::toString, Instant::parse);
+        add(module, Instant.class, InstantText::format, InstantText::parse);
         add(module, LocalDate.class, LocalDate::toString, LocalDate::parse);
         // These formatters also write the seconds if they are zero, which many readers require.
         add(module, LocalTime.class, DateTimeFormatter.ISO_LOCAL_TIME::format, LocalTime::parse);

@@ -1,0 +1,56 @@
+package io.splashdam.streams.serde;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Random;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Compares {@link InstantText} with the methods of {@link Instant}. */
+class InstantTextTest {
+    private final long seed = Long.getLong("seed", new Random().nextLong());
+    private final Random random = new Random(seed);
+
+    @Test
+    void validAndDamagedTextsHaveTheSameResults() {
+        RandomValues values = new RandomValues(random);
+        for (int round = Integer.getInteger("rounds", 5_000); round > 0; round--) {
+            Instant instant = values.instant();
+            assertThat(InstantText.format(instant)).as("-Dseed=%d", seed).isEqualTo(instant.toString());
+            StringBuilder text = new StringBuilder(instant.toString());
+            expectSame(text.toString());
+            int at = random.nextInt(text.length());
+            String other =
+                    values.oneOf("" + random.nextInt(10), "" + "-+:.TZtz /\u0663".charAt(random.nextInt(11)), "");
+            expectSame(text.replace(at, at + random.nextInt(2), other).toString());
+        }
+    }
+
+    @Test
+    void specialTimesHaveTheSameResults() {
+        for (String day :
+                "0000-01-01 2024-02-29 2100-02-29 2026-04-31 2026-00-01 2026-13-01 9999-12-31".split(" ", -1)) {
+            for (String time :
+                    "24:00:00Z 23:59:60Z 12:00:60Z 12:00:00.Z 12:00:00.1Z 12:00Z 12:00:00+01:00".split(" ", -1)) {
+                expectSame(day + "T" + time);
+            }
+        }
+        expectSame("");
+    }
+
+    private void expectSame(String text) {
+        assertThat(result(InstantText::parse, text))
+                .as("%s, -Dseed=%d", text, seed)
+                .isEqualTo(result(Instant::parse, text));
+    }
+
+    private static Object result(Function<String, Instant> parse, String text) {
+        try {
+            return parse.apply(text);
+        } catch (DateTimeException e) {
+            return "refused";
+        }
+    }
+}
