@@ -33,14 +33,23 @@ final class CheckedFields extends DelegatingDeserializer {
     private static final int IGNORED = -1;
 
     private final BeanDescription bean;
+
+    /** False if an annotation of the owner has changed the deserializer. */
+    private final boolean isOriginal;
+
     private volatile @Nullable Fields fields;
 
     private record Field(String name, boolean isRequired) {}
 
-    private record Fields(List<Field> all, Map<String, Integer> indexes, boolean expectsUnknown) {}
+    private record Fields(
+            List<Field> all,
+            Map<String, Integer> indexes,
+            boolean expectsUnknown,
+            @Nullable RecordReader shortcut) {}
 
-    private CheckedFields(JsonDeserializer<?> plain, BeanDescription bean) {
+    private CheckedFields(JsonDeserializer<?> plain, BeanDescription bean, boolean isOriginal) {
         super(plain);
+        this.isOriginal = isOriginal;
         this.bean = bean;
     }
 
@@ -51,13 +60,13 @@ final class CheckedFields extends DelegatingDeserializer {
                 DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
             boolean hasFields = plain instanceof BeanDeserializerBase base
                     && !base.getValueInstantiator().canCreateUsingDelegate();
-            return hasFields ? new CheckedFields(plain, bean) : plain;
+            return hasFields ? new CheckedFields(plain, bean, true) : plain;
         }
     }
 
     @Override
     protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
-        return plain instanceof BeanDeserializerBase ? new CheckedFields(plain, bean) : plain;
+        return plain instanceof BeanDeserializerBase ? new CheckedFields(plain, bean, false) : plain;
     }
 
     /** The fields of a {@code JsonUnwrapped} object are mixed with those of its owner, so they cannot be checked. */
@@ -78,6 +87,10 @@ final class CheckedFields extends DelegatingDeserializer {
         if (known == null) {
             known = describe(context.getConfig());
             fields = known;
+        }
+        RecordReader shortcut = known.shortcut();
+        if (shortcut != null && first == JsonToken.START_OBJECT && context.getAttribute(RecordReader.ALLOWED) != null) {
+            return shortcut.read(in, context);
         }
         return super.deserialize(new CheckingParser(in, known, context), context);
     }
@@ -103,7 +116,11 @@ final class CheckedFields extends DelegatingDeserializer {
             });
             boolean expectsUnknown =
                     (ignored != null && ignored.getIgnoreUnknown()) || bean.findAnySetterAccessor() != null;
-            return new Fields(all, indexes, expectsUnknown);
+            return new Fields(
+                    all,
+                    indexes,
+                    expectsUnknown,
+                    isOriginal ? RecordReader.of(_delegatee, config, expectsUnknown) : null);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -43,24 +44,30 @@ public final class JsonSerde<T> implements CodecSerde<T> {
     private final ObjectReader reader;
     private final ObjectWriter writer;
 
+    /** Reads the same objects faster, but does not explain failures. Null with a mapper of the application. */
+    private final @Nullable ObjectReader quickReader;
+
     /** Null until it is needed. Several threads may compute it, with equal results. */
     private @Nullable RoundTrip roundTrip;
 
-    private JsonSerde(Class<T> type, ObjectMapper mapper, @Nullable RoundTrip roundTrip) {
+    private JsonSerde(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules) {
         this.type = type;
-        this.roundTrip = roundTrip;
         this.reader = mapper.readerFor(type);
         this.writer = mapper.writerFor(type);
+        this.quickReader = hasDefaultRules
+                ? reader.withAttribute(RecordReader.ALLOWED, true).with(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
+                : null;
+        this.roundTrip = hasDefaultRules ? null : RoundTrip.never("it has a mapper of the application");
     }
 
     /** Creates a serde with the rules that are described above. */
     public static <T> JsonSerde<T> of(Class<T> type) {
-        return new JsonSerde<>(type, DEFAULT_MAPPER, null);
+        return new JsonSerde<>(type, DEFAULT_MAPPER, true);
     }
 
     /** Creates a serde with a mapper that the application has configured. Only the mapper's rules apply. */
     public static <T> JsonSerde<T> of(Class<T> type, ObjectMapper mapper) {
-        return new JsonSerde<>(type, mapper, RoundTrip.never("it has a mapper of the application"));
+        return new JsonSerde<>(type, mapper, false);
     }
 
     /** Returns a new mapper with the rules of {@link #of(Class)}, to which an application can add its own. */
@@ -91,6 +98,17 @@ public final class JsonSerde<T> implements CodecSerde<T> {
 
     @Override
     public T deserialize(byte[] bytes, int at, int length) {
+        if (quickReader == null) {
+            return read(bytes, at, length);
+        }
+        try {
+            return quickReader.readValue(bytes, at, length);
+        } catch (IOException | RuntimeException e) {
+            return read(bytes, at, length);
+        }
+    }
+
+    private T read(byte[] bytes, int at, int length) {
         try {
             return reader.readValue(bytes, at, length);
         } catch (JsonProcessingException e) {

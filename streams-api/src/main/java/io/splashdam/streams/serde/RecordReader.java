@@ -1,0 +1,128 @@
+package io.splashdam.streams.serde;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.deser.BeanDeserializer;
+import com.fasterxml.jackson.databind.deser.CreatorProperty;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
+import com.fasterxml.jackson.databind.deser.ValueInstantiator;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a record with Jackson's parser and the deserializers of its components, but without the general code for beans
+ * ("JSON" in docs/performance-notes.md). It is fastest if the fields have the declared order. Its exceptions explain nothing,
+ * so the caller reads the JSON again without it. Thread-safe.
+ */
+final class RecordReader {
+    /** The attribute of the readers that may use this class. */
+    static final Object ALLOWED = new Object();
+
+    private final ValueInstantiator constructor;
+    private final SettableBeanProperty[] components;
+    private final SerializableString[] names;
+    private final Map<String, Integer> indexes;
+    private final boolean expectsUnknown;
+
+    private RecordReader(
+            ValueInstantiator constructor,
+            List<SettableBeanProperty> components,
+            Map<String, Integer> indexes,
+            boolean expectsUnknown) {
+        this.constructor = constructor;
+        this.components = components.toArray(SettableBeanProperty[]::new);
+        this.names = components.stream()
+                .map(component -> new SerializedString(component.getName()))
+                .toArray(SerializableString[]::new);
+        this.indexes = indexes;
+        this.expectsUnknown = expectsUnknown;
+    }
+
+    /** Returns null unless the deserializer only passes each field to the constructor of a record. */
+    static @Nullable RecordReader of(
+            JsonDeserializer<?> general, DeserializationConfig config, boolean expectsUnknown) {
+        Class<?> type = general.handledType();
+        if (!(general instanceof BeanDeserializer bean)
+                || !type.isRecord()
+                || !bean.getValueInstantiator().canCreateFromObjectWith()
+                || JacksonAnnotations.firstWithEffect(type).isPresent()) {
+            return null;
+        }
+        List<SettableBeanProperty> components = new ArrayList<>();
+        bean.creatorProperties().forEachRemaining(components::add);
+        components.sort(Comparator.comparingInt(SettableBeanProperty::getCreatorIndex));
+        Map<String, Integer> indexes = new HashMap<>();
+        for (SettableBeanProperty component : components) {
+            boolean hasOwnNames = Stream.concat(
+                            Stream.of(component.getFullName()), component.findAliases(config).stream())
+                    .allMatch(name -> indexes.put(name.getSimpleName(), component.getCreatorIndex()) == null);
+            // The id of a subtype or of an object may be in another field.
+            if (!hasOwnNames || !(component instanceof CreatorProperty) || component.hasValueTypeDeserializer()) {
+                return null;
+            }
+        }
+        return components.size() == bean.getPropertyCount()
+                ? new RecordReader(bean.getValueInstantiator(), components, indexes, expectsUnknown)
+                : null;
+    }
+
+    /** Reads the object at whose start the parser is. */
+    Object read(JsonParser in, DeserializationContext context) throws IOException {
+        Object[] values = new Object[components.length];
+        int inOrder = 0;
+        while (inOrder < names.length && in.nextFieldName(names[inOrder])) {
+            in.nextToken();
+            values[inOrder] = components[inOrder].deserialize(in, context);
+            inOrder++;
+        }
+        if (inOrder < names.length || in.nextToken() != JsonToken.END_OBJECT) {
+            readRest(in, context, values, inOrder);
+        }
+        return constructor.createFromObjectWith(context, values);
+    }
+
+    private void readRest(JsonParser in, DeserializationContext context, Object[] values, int inOrder)
+            throws IOException {
+        boolean[] isPresent = new boolean[values.length];
+        Arrays.fill(isPresent, 0, inOrder, true);
+        boolean mayBeRenamed = false;
+        for (; !in.hasToken(JsonToken.END_OBJECT); in.nextToken()) {
+            expect(in.hasToken(JsonToken.FIELD_NAME));
+            Integer index = indexes.get(in.currentName());
+            in.nextToken();
+            if (index == null) {
+                mayBeRenamed = !expectsUnknown;
+                // The general code may copy the value too, which finds more damage than skipping it.
+                context.bufferAsCopyOfValue(in);
+            } else {
+                expect(!isPresent[index]);
+                isPresent[index] = true;
+                values[index] = components[index].deserialize(in, context);
+            }
+        }
+        for (int i = 0; i < values.length; i++) {
+            if (!isPresent[i]) {
+                expect(!mayBeRenamed && !components[i].getType().isPrimitive() && !components[i].isRequired());
+                values[i] = components[i].getNullValueProvider().getAbsentValue(context);
+            }
+        }
+    }
+
+    private static void expect(boolean isValid) throws IOException {
+        if (!isValid) {
+            throw new IOException("Expected each field once, but one is missing or repeated");
+        }
+    }
+}
