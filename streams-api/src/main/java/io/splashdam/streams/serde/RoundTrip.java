@@ -53,7 +53,7 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
     private static final int MAX_CHARACTERS = 10_000;
     private static final int MAX_DIGITS = 400;
 
-    /** The text of a Year or YearMonth cannot always be parsed, and that of a ZonedDateTime depends on the zone's rules. */
+    /** A YearMonth after 9999 cannot be read, and the meaning of a zone's name depends on the JDK. */
     private static final Set<Class<?>> ALWAYS_PRESERVED = Set.of(
             Boolean.class,
             Character.class,
@@ -124,7 +124,7 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
             return testOfRecord(type, owners, mapper);
         }
         throw new Obstacle(place + " has the type " + declared.getTypeName().replaceAll("[\\w.$]*[.$]", "") + ", which "
-                + (type.getPackageName().equals("java.time") ? "JSON does not always preserve" : "may be mutable"));
+                + (type.getPackageName().equals("java.time") ? "JSON may not preserve" : "may be mutable"));
     }
 
     private static boolean isShort(BigDecimal number) {

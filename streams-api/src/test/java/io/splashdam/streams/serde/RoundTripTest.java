@@ -25,7 +25,7 @@ import java.time.MonthDay;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.Period;
-import java.time.Year;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -123,7 +123,7 @@ class RoundTripTest {
         record Generic<T>(T item) {}
         record Open(CharSequence text) {}
         record Chain(Chain next) {}
-        record Dated(Year year) {}
+        record Dated(YearMonth month) {}
         record Coded(Ambiguous code) {}
 
         converted(Outer.class, "the component items of Items has the type List<String>, which may be mutable");
@@ -132,7 +132,7 @@ class RoundTripTest {
         converted(Generic.class, "item of Generic has the type T");
         converted(Open.class, "text of Open has the type CharSequence");
         converted(Chain.class, "next of Chain is recursive");
-        converted(Dated.class, "year of Dated has the type Year, which JSON does not always preserve");
+        converted(Dated.class, "month of Dated has the type YearMonth, which JSON may not preserve");
         converted(Coded.class, "which is read as another constant");
         converted(StringBuilder.class, "the value has the type StringBuilder");
         assertThat(JsonSerde.of(Single.class, JsonSerde.newMapper()).whyConverted())
