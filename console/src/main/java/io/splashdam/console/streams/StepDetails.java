@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param diagnosis null unless the step is the bottleneck
  * @param frames the share of the samples in each frame of the application's code, the highest first
+ * @param conversions why its store or repartitioning holds bytes instead of objects
  * @param inputs the partitions from which its records come
  * @param streamTimeMs the lowest watermark or stream time of its tasks, or -1
  */
@@ -42,6 +43,7 @@ record StepDetails(
         long streamTimeMs,
         @Nullable Diagnosis diagnosis,
         List<Frame> frames,
+        List<String> conversions,
         List<Input> inputs,
         History.Points rateHistory,
         History.Points msHistory) {
@@ -83,6 +85,11 @@ record StepDetails(
                         .map(slow -> Diagnosis.of(history, nowMs, application, slow))
                         .orElse(null),
                 frames(load),
+                step.nodes().stream()
+                        .map(InstanceReport.Node::conversion)
+                        .filter(text -> !text.isEmpty())
+                        .distinct()
+                        .toList(),
                 inputs(application, step),
                 history.of(Metric.STEP_RATE.of(application.id(), step.id())),
                 history.of(Metric.STEP_MS.of(application.id(), step.id())));

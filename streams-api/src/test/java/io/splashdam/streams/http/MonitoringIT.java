@@ -18,13 +18,18 @@ import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.app.StuckFunctions;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.api.Processor;
 import io.splashdam.streams.processor.api.ProcessorContext;
 import io.splashdam.streams.processor.api.Record;
+import io.splashdam.streams.serde.ImmutableSerde;
+import io.splashdam.streams.serde.JsonSerde;
+import io.splashdam.streams.serde.SimpleSerde;
 import io.splashdam.streams.state.Stores;
 import java.net.Socket;
 import java.net.URI;
@@ -39,6 +44,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +74,7 @@ class MonitoringIT {
     void start() {
         splashdam.client().createTopicIfAbsent("in", 1, Map.of());
         splashdam.client().createTopicIfAbsent("global", 1, Map.of());
+        splashdam.client().createTopicIfAbsent("out", 1, Map.of());
         var appender = new AppenderBase<ILoggingEvent>() {
             @Override
             protected void append(ILoggingEvent event) {
@@ -131,6 +138,34 @@ class MonitoringIT {
                 .map(InstanceReport.Store::entries)
                 .containsExactly(2L);
         assertThat(report.settings()).containsEntry("exchange", "local");
+    }
+
+    @Test
+    void theReportSaysWhyAStoreOrARepartitioningConvertsEachValue() throws Exception {
+        record Sum(long total) {}
+        record Cart(List<String> items) {}
+        Serde<String> own = SimpleSerde.of(String::getBytes, String::new);
+        StreamsBuilder builder = new StreamsBuilder();
+        KStream<String, String> in = builder.stream("in");
+        var words = in.groupBy((key, value) -> value, Grouped.with("own", Serdes.String(), own));
+        words.aggregate(() -> new Sum(0), (key, word, sum) -> sum, Materialized.with(null, JsonSerde.of(Sum.class)));
+        var carts = words.aggregate(
+                () -> new Cart(List.of()),
+                (key, word, cart) -> cart,
+                Named.as("carts"),
+                Materialized.with(null, JsonSerde.of(Cart.class)));
+        words.reduce((first, second) -> second, Materialized.with(null, ImmutableSerde.of(own)));
+        in.repartition().join(carts, (word, cart) -> word).to("out", Produced.valueSerde(own));
+        words.count().join(carts, Object::toString, (count, cart) -> count);
+        caughtUp("app", builder);
+
+        assertThat(report().topology())
+                .filteredOn(node -> !node.conversion().isEmpty())
+                .map(node -> node.name() + ": " + node.conversion())
+                .containsExactlyInAnyOrder(
+                        "own-repartition-sink: SimpleSerde: it is not declared as immutable",
+                        "carts: JSON of " + Cart.class.getName()
+                                + ": the component items of Cart has the type List<String>, which may be mutable");
     }
 
     private InstanceReport report() {

@@ -39,7 +39,7 @@ function Past({ application: { lag, lagMs, growth, finding }, points, changes, a
   </div>`
 }
 
-function Details({ application, isChosen, diagnosis, calls, frames, inputs, stores, topic, ...step }) {
+function Details({ application, isChosen, diagnosis, calls, frames, conversions, inputs, stores, topic, ...step }) {
   const { hasBroker } = useSession()
   const makesCalls = calls.now.limit > 0
   const showsTime = !makesCalls && (diagnosis || step.msHistory.values.some(ms => ms >= 0.2) && !topic)
@@ -60,6 +60,9 @@ function Details({ application, isChosen, diagnosis, calls, frames, inputs, stor
       <ul class="bars">${frames.map(({ frame, share }) => html`
         <li><span>${frame.replace('(', ' (')}</span><b>${percent(share)}</b><i style=${{ width: percent(share) }}></i></li>`)}
       </ul>`}
+    ${conversions.length > 0 && html`<h3>Each value is converted</h3>
+      ${conversions.map(text => html`<p>${text}.</p>`)}
+      <p class="note">If the values never change and their serde loses nothing, <code>ImmutableSerde.of(serde)</code> keeps them as objects.</p>`}
     ${inputs.some(input => input.lagMs >= 500) && html`<${Backlog} inputs=${inputs} isWaiting=${diagnosis && !makesCalls && step.msPerRecord >= 1}/>`}
     <h3>Since the start</h3>
     <${Facts} of=${[['Exceptions', number(step.errors)],

@@ -56,6 +56,7 @@ public record InstanceReport(
      *     if it happens in memory
      * @param method the method of the DSL that has added the node, such as {@code mapValues}
      * @param line the file and line of that call, such as {@code Pages.java:31}
+     * @param conversion says why its store or repartitioning holds bytes instead of objects, or is empty
      */
     public record Node(
             String name,
@@ -65,7 +66,8 @@ public record InstanceReport(
             List<String> topics,
             List<String> stores,
             String method,
-            String line) {}
+            String line,
+            String conversion) {}
 
     /**
      * Holds the counters of a node.

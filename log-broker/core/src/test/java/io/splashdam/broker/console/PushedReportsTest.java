@@ -34,7 +34,8 @@ class PushedReportsTest {
                             List.of("topic"),
                             List.of("store"),
                             "to",
-                            "App.java:1")),
+                            "App.java:1",
+                            "conversion")),
                     Map.of(
                             "out",
                             new Operator(
@@ -78,6 +79,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports4 1096216958");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports5 1131925093");
     }
 }

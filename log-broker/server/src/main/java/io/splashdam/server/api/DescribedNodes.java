@@ -44,6 +44,7 @@ final class DescribedNodes {
                     node.sinkTopic() == null ? node.sourceTopics() : List.of(node.sinkTopic()),
                     node.stores(),
                     "",
+                    "",
                     ""));
         }
     }

@@ -78,7 +78,7 @@ public final class InstanceReporter {
         ProcessorTopology topology = threads == null ? app.topology() : threads.topology();
         ReportedNodes known = reported;
         if (known == null || !known.topology().equals(topology)) {
-            known = ReportedNodes.of(topology, context.applicationId());
+            known = ReportedNodes.of(topology, context);
             reported = known;
         }
         return known.nodes();

@@ -15,15 +15,19 @@ import java.util.stream.Stream;
 
 /** Holds the nodes of a topology in the form of reports. */
 record ReportedNodes(ProcessorTopology topology, List<Node> nodes) {
-    static ReportedNodes of(ProcessorTopology topology, String applicationId) {
+    static ReportedNodes of(ProcessorTopology topology, InstanceContext context) {
+        var conversions = new Conversions(
+                topology, context.exchange(), context.settings().serdes().value());
         return new ReportedNodes(
                 topology,
                 Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
-                        .flatMap(part -> part.nodes().stream().map(node -> node(topology, applicationId, part, node)))
+                        .flatMap(part -> part.nodes().stream()
+                                .map(node -> node(topology, context.applicationId(), part, node, conversions.of(node))))
                         .toList());
     }
 
-    private static Node node(ProcessorTopology topology, String applicationId, SubTopology part, TopologyNode node) {
+    private static Node node(
+            ProcessorTopology topology, String applicationId, SubTopology part, TopologyNode node, String conversion) {
         CallSite call = topology.nodeCallSite(node.name()).orElse(new CallSite("", ""));
         return new Node(
                 node.name(),
@@ -35,7 +39,8 @@ record ReportedNodes(ProcessorTopology topology, List<Node> nodes) {
                         .toList(),
                 node instanceof ProcessorNode processor ? processor.stores() : List.of(),
                 call.method(),
-                call.place());
+                call.place(),
+                conversion);
     }
 
     private static List<String> topics(TopologyNode node) {

@@ -101,6 +101,11 @@ public final class StandardCodecs {
         }
     }
 
+    /** Returns true if a codec replaces one of Kafka's standard serdes. */
+    public static boolean isStandard(Codec<?> codec) {
+        return codec instanceof Standard;
+    }
+
     /** Returns the name of the format that stores keep on disk, such as "long". Null if nothing is known about it. */
     static @Nullable String format(Codec<?> codec) {
         return codec instanceof Standard<?> standard ? standard.format : null;
