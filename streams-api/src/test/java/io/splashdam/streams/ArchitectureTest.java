@@ -74,7 +74,8 @@ class ArchitectureTest {
             Set.of("engine.stores.typed"),
             Set.of("engine.time"),
             Set.of("engine.topology"),
-            Set.of("engine.metrics", "engine.serde"));
+            Set.of("engine.serde"),
+            Set.of("engine.metrics"));
 
     @ArchTest
     static void packagesDependOnLowerLayersOnly(JavaClasses classes) {

@@ -2,6 +2,7 @@ package io.splashdam.console.streams;
 
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.InstanceReport.Input;
+import io.splashdam.broker.console.InstanceReport.Operator;
 import io.splashdam.console.snapshot.ApplicationState;
 import io.splashdam.console.snapshot.CallLoad;
 import io.splashdam.console.snapshot.Step;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param diagnosis null unless the step is the bottleneck
  * @param frames the share of the samples in each frame of the application's code, the highest first
  * @param conversions why its store or repartitioning holds bytes instead of objects
+ * @param serdeShare the share of its time since the start that was spent in serdes, or NaN if there are too few samples
  * @param inputs the partitions from which its records come
  * @param streamTimeMs the lowest watermark or stream time of its tasks, or -1
  */
@@ -43,11 +45,15 @@ record StepDetails(
         long streamTimeMs,
         @Nullable Diagnosis diagnosis,
         List<Frame> frames,
+        double serdeShare,
         List<String> conversions,
         List<Input> inputs,
         History.Points rateHistory,
         History.Points msHistory) {
     private static final int MAX_FRAMES = 4;
+
+    /** This time has about 25 samples. */
+    private static final long MIN_BUSY_MS = 1_000;
 
     record Frame(String frame, double share) {}
 
@@ -85,6 +91,7 @@ record StepDetails(
                         .map(slow -> Diagnosis.of(history, nowMs, application, slow))
                         .orElse(null),
                 frames(load),
+                serdeShare(load),
                 step.nodes().stream()
                         .map(InstanceReport.Node::conversion)
                         .filter(text -> !text.isEmpty())
@@ -106,6 +113,12 @@ record StepDetails(
                 .sorted(Comparator.comparingDouble(frame -> -frame.share()))
                 .limit(MAX_FRAMES)
                 .toList();
+    }
+
+    private static double serdeShare(ApplicationState.Load load) {
+        long busyMs = load.operators().stream().mapToLong(Operator::busyMs).sum();
+        long serdeMs = load.operators().stream().mapToLong(Operator::serdeMs).sum();
+        return busyMs < MIN_BUSY_MS ? Double.NaN : (double) serdeMs / busyMs;
     }
 
     /** Goes upstream to the nearest topics with a lag of their own. A repartitioning in memory has none. */

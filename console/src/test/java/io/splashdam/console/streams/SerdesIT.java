@@ -47,6 +47,7 @@ class SerdesIT {
             try (Browser browser = Browser.open(splashdam.console(0), "streams/shop?step=node:carts")) {
                 browser.see("SimpleSerde: it is not declared as immutable", "aside")
                         .see("ImmutableSerde.of(serde)", "aside")
+                        .see("Time in serdes", "aside")
                         .checkAccessibility();
             } finally {
                 bytes.complete(new byte[0]);

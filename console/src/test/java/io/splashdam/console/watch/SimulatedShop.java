@@ -120,6 +120,7 @@ final class SimulatedShop {
                                 processed,
                                 (long) busyMs,
                                 0,
+                                0,
                                 InstanceReport.Calls.NONE,
                                 Map.of(),
                                 Map.of(),

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.metrics.SerdeMeter;
 import io.splashdam.streams.engine.serde.CodecSerde;
 import java.io.IOException;
 import org.apache.kafka.common.errors.SerializationException;
@@ -88,21 +89,30 @@ public final class JsonSerde<T> implements CodecSerde<T> {
 
     @Override
     public void serialize(T value, ByteSink into) {
+        SerdeMeter meter = SerdeMeter.enter();
         try {
             byte[] bytes = writer.writeValueAsBytes(value);
             into.write(bytes, 0, bytes.length);
         } catch (JsonProcessingException e) {
             throw new SerializationException("A " + type.getName() + " cannot be written as JSON: " + reason(e), e);
+        } finally {
+            meter.exit();
         }
     }
 
     @Override
     public T deserialize(byte[] bytes, int at, int length) {
-        if (quickReader == null) {
-            return read(bytes, at, length);
-        }
+        SerdeMeter meter = SerdeMeter.enter();
         try {
-            return quickReader.readValue(bytes, at, length);
+            return quickReader == null ? read(bytes, at, length) : readQuickly(quickReader, bytes, at, length);
+        } finally {
+            meter.exit();
+        }
+    }
+
+    private T readQuickly(ObjectReader quick, byte[] bytes, int at, int length) {
+        try {
+            return quick.readValue(bytes, at, length);
         } catch (IOException | RuntimeException e) {
             return read(bytes, at, length);
         }

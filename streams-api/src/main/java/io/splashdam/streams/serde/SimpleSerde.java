@@ -1,6 +1,7 @@
 package io.splashdam.streams.serde;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.metrics.SerdeMeter;
 import io.splashdam.streams.engine.serde.CodecSerde;
 import java.util.Arrays;
 import java.util.function.Function;
@@ -28,12 +29,22 @@ public final class SimpleSerde<T> implements CodecSerde<T> {
 
     @Override
     public void serialize(T value, ByteSink into) {
-        byte[] bytes = write.apply(value);
-        into.write(bytes, 0, bytes.length);
+        SerdeMeter meter = SerdeMeter.enter();
+        try {
+            byte[] bytes = write.apply(value);
+            into.write(bytes, 0, bytes.length);
+        } finally {
+            meter.exit();
+        }
     }
 
     @Override
     public T deserialize(byte[] bytes, int at, int length) {
-        return read.apply(Arrays.copyOfRange(bytes, at, at + length));
+        SerdeMeter meter = SerdeMeter.enter();
+        try {
+            return read.apply(Arrays.copyOfRange(bytes, at, at + length));
+        } finally {
+            meter.exit();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Embedded applications appear on the console of their broker. */
@@ -270,6 +272,7 @@ class MonitoringIT {
             assertThat(lag("records")).isBetween(2.0, 3.0);
             assertThat(lag("seconds")).isPositive();
             assertThat(report().operators().get(operator).stuck()).contains(record);
+            assertThat(report().operators().get(operator).serdeMs()).isZero();
             soon(() -> assertThat(report().operators().get(operator).frames().keySet())
                     .anyMatch(frame -> frame.startsWith("MonitoringIT.block(MonitoringIT.java:")));
         }
@@ -280,6 +283,31 @@ class MonitoringIT {
         assertThat(logged).hasSize(3).last().asString().contains(operator + ") has returned after");
         assertThat(get("/health", 200)).doesNotContain("reason");
         assertThat(lag("records") + lag("seconds")).isZero();
+    }
+
+    interface Text {
+        String getText();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "simple", "topic", "store"})
+    void theReportHasTheTimeOfAnOperatorInSerdes(String kind) throws Exception {
+        write("in", "a");
+        Serde<Text> serde = switch (kind) {
+            case "json" -> JsonSerde.of(Text.class);
+            case "simple" -> SimpleSerde.of(text -> text.getText().getBytes(UTF_8), bytes -> () -> "");
+            default -> Serdes.serdeFrom((topic, text) -> text.getText().getBytes(UTF_8), (topic, bytes) -> () -> "");
+        };
+        StreamsBuilder builder = new StreamsBuilder();
+        KStream<String, Text> texts = builder.<String, String>stream("in").mapValues(word -> () -> block(true));
+        if (kind.equals("store")) {
+            texts.groupByKey().reduce((first, second) -> second, Named.as("slow"), Materialized.with(null, serde));
+        } else {
+            texts.to("out", Produced.<String, Text>as("slow").withValueSerde(serde));
+        }
+        app("app", builder, 1).start();
+
+        soon(() -> assertThat(report().operators().get("slow").serdeMs()).isPositive());
     }
 
     private StreamsBuilder blocking(String place) {

@@ -65,7 +65,7 @@ function Details({ application, isChosen, diagnosis, calls, frames, conversions,
       <p class="note">If the values never change and their serde loses nothing, <code>ImmutableSerde.of(serde)</code> keeps them as objects.</p>`}
     ${inputs.some(input => input.lagMs >= 500) && html`<${Backlog} inputs=${inputs} isWaiting=${diagnosis && !makesCalls && step.msPerRecord >= 1}/>`}
     <h3>Since the start</h3>
-    <${Facts} of=${[['Exceptions', number(step.errors)],
+    <${Facts} of=${[step.serdeShare > 0 && ['Time in serdes', percent(step.serdeShare)], ['Exceptions', number(step.errors)],
       makesCalls && ['Failed attempts', `${number(calls.now.failures)} of ${number(calls.now.attempts)}`],
       ...Object.entries(step.dropped).map(([cause, total]) => [labelOf(cause), number(total)]),
       step.streamTimeMs >= 0 && ['Stream time', timestamp(step.streamTimeMs)]]}/>

@@ -74,6 +74,7 @@ public record InstanceReport(
      *
      * @param records the records that it has received
      * @param busyMs the time in the node, without the nodes after it
+     * @param serdeMs the part of that time in serdes, except for Kafka's standard ones
      * @param dropped the dropped records by cause
      * @param frames how often recent samples of a slow node have found each frame of the application's code, such as
      *     {@code CardClient.send(CardClient.java:58)}
@@ -83,6 +84,7 @@ public record InstanceReport(
     public record Operator(
             long records,
             long busyMs,
+            long serdeMs,
             long errors,
             Calls calls,
             Map<String, Long> dropped,

@@ -45,6 +45,7 @@ final class ThreadCounters {
                         count,
                         InstanceReport.UNKNOWN,
                         InstanceReport.UNKNOWN,
+                        InstanceReport.UNKNOWN,
                         InstanceReport.Calls.NONE,
                         Map.of(),
                         Map.of(),

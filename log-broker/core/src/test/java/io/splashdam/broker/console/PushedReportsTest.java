@@ -41,6 +41,7 @@ class PushedReportsTest {
                             new Operator(
                                     4,
                                     5,
+                                    3,
                                     -1,
                                     new InstanceReport.Calls(1, 2, 3, 4, 5, 6, 7, 8, "call", "IOException"),
                                     Map.of("late", 6L),
@@ -79,6 +80,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports5 1131925093");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports6 1528118706");
     }
 }

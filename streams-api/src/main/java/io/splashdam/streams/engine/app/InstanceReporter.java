@@ -114,6 +114,7 @@ public final class InstanceReporter {
                     new Operator(
                             sums.records(),
                             TimeUnit.NANOSECONDS.toMillis(sums.busyNs()),
+                            TimeUnit.NANOSECONDS.toMillis(sums.serdeNs()),
                             sums.errors(),
                             sums.calls(),
                             dropped.getOrDefault(name, Map.of()),

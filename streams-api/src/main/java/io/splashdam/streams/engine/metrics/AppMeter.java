@@ -23,13 +23,17 @@ public final class AppMeter {
     private final LongAdder commitNs = new LongAdder();
 
     /** Holds the sums of one operator. */
-    public record Totals(long records, long busyNs, long errors, Calls calls) {
+    public record Totals(long records, long busyNs, long serdeNs, long errors, Calls calls) {
         /** The sums of an operator that has done nothing. */
-        public static final Totals NONE = new Totals(0, 0, 0, Calls.NONE);
+        public static final Totals NONE = new Totals(0, 0, 0, 0, Calls.NONE);
 
         Totals plus(Totals other) {
             return new Totals(
-                    records + other.records, busyNs + other.busyNs, errors + other.errors, calls.plus(other.calls));
+                    records + other.records,
+                    busyNs + other.busyNs,
+                    serdeNs + other.serdeNs,
+                    errors + other.errors,
+                    calls.plus(other.calls));
         }
     }
 
@@ -47,7 +51,7 @@ public final class AppMeter {
 
     /** Counts an exception of an operator that has stopped a thread. */
     public synchronized void onFailure(String operator) {
-        ofClosedTasks.merge(operator, new Totals(0, 0, 1, Calls.NONE), Totals::plus);
+        ofClosedTasks.merge(operator, new Totals(0, 0, 0, 1, Calls.NONE), Totals::plus);
     }
 
     /** Counts a successful commit with the time from its beginning. */
@@ -87,7 +91,7 @@ public final class AppMeter {
         for (OperatorMeter each : task.operators()) {
             sums.merge(
                     each.name,
-                    new Totals(each.records, each.busyNs, each.errors, kept.apply(each.calls())),
+                    new Totals(each.records, each.busyNs, each.serdeNs, each.errors, kept.apply(each.calls())),
                     Totals::plus);
         }
     }

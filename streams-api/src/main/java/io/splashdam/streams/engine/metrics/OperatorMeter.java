@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the work of one operator in one task, and tells the task's meter while it runs.
  *
- * <p>Written by the thread that runs the task, except {@link #busyNs}. The fields are not volatile, because they are
+ * <p>Written by the thread that runs the task, except the sampled times. The fields are not volatile, because they are
  * written for each record. Other threads may read values that are slightly out of date.
  */
 public final class OperatorMeter {
@@ -20,6 +20,9 @@ public final class OperatorMeter {
 
     /** Written by the thread that takes the samples. */
     volatile long busyNs;
+
+    /** The part of {@link #busyNs} that was spent in serdes. */
+    volatile long serdeNs;
 
     private final TaskMeter task;
     private final int index;

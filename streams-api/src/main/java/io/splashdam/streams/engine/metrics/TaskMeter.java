@@ -24,6 +24,7 @@ public final class TaskMeter {
     private final List<OperatorMeter> operators;
     private volatile List<RawStore> stores = List.of();
     private volatile Thread thread = Thread.currentThread();
+    private volatile SerdeMeter serdes = SerdeMeter.ofCurrentThread();
     private volatile Waiting waiting = Waiting.NONE;
     private long stragglers;
 
@@ -81,6 +82,7 @@ public final class TaskMeter {
     /** Called by a thread that takes over the task. */
     public void moveToCurrentThread() {
         thread = Thread.currentThread();
+        serdes = SerdeMeter.ofCurrentThread();
     }
 
     /** Sets the function that describes the position of the current record. Other threads call it. */
@@ -112,10 +114,12 @@ public final class TaskMeter {
     /** Adds time to the operator that runs now. Returns false if none does. */
     boolean sample(long elapsedNs) {
         int index = running;
+        long serdeNs = serdes.isInSerde ? elapsedNs : 0;
         if (index != IDLE) {
             OperatorMeter meter = operators.get(index);
             // Only one thread takes samples.
             meter.busyNs = meter.busyNs + elapsedNs;
+            meter.serdeNs = meter.serdeNs + serdeNs;
         }
         return index != IDLE;
     }

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.metrics.SerdeMeter;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.apache.kafka.common.header.Headers;
@@ -26,10 +27,15 @@ record StoreCodec<T>(Serde<T> serde, String topic, Supplier<Headers> current) im
     @Override
     public void serialize(T value, @Nullable Headers headers, ByteSink into) {
         Serializer<T> serializer = serde.serializer();
-        byte[] bytes = hasNone(headers)
-                ? serializer.serialize(topic, value)
-                : serializer.serialize(topic, orCurrent(headers), value);
-        TopicCodec.write(bytes, this, into);
+        SerdeMeter meter = SerdeMeter.enter();
+        try {
+            byte[] bytes = hasNone(headers)
+                    ? serializer.serialize(topic, value)
+                    : serializer.serialize(topic, orCurrent(headers), value);
+            TopicCodec.write(bytes, this, into);
+        } finally {
+            meter.exit();
+        }
     }
 
     @Override
@@ -40,9 +46,14 @@ record StoreCodec<T>(Serde<T> serde, String topic, Supplier<Headers> current) im
     @Override
     public T deserialize(byte[] bytes, int at, int length, @Nullable Headers headers) {
         byte[] copy = Arrays.copyOfRange(bytes, at, at + length);
-        return hasNone(headers)
-                ? serde.deserializer().deserialize(topic, copy)
-                : serde.deserializer().deserialize(topic, orCurrent(headers), copy);
+        SerdeMeter meter = SerdeMeter.enter();
+        try {
+            return hasNone(headers)
+                    ? serde.deserializer().deserialize(topic, copy)
+                    : serde.deserializer().deserialize(topic, orCurrent(headers), copy);
+        } finally {
+            meter.exit();
+        }
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.metrics.SerdeMeter;
 import java.util.Arrays;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
@@ -26,7 +27,7 @@ final class TopicCodec<T> implements Codec<T> {
 
     @Override
     public void serialize(T value, ByteSink into) {
-        write(serde.serializer().serialize(topic, currentHeaders(), value), this, into);
+        write(bytesOf(value), this, into);
     }
 
     @Override
@@ -36,11 +37,20 @@ final class TopicCodec<T> implements Codec<T> {
 
     @Override
     public boolean serializeNullable(@Nullable T value, ByteSink into) {
-        byte[] bytes = serde.serializer().serialize(topic, currentHeaders(), value);
+        byte[] bytes = bytesOf(value);
         if (bytes != null) {
             into.write(bytes, 0, bytes.length);
         }
         return bytes != null;
+    }
+
+    private byte @Nullable [] bytesOf(@Nullable T value) {
+        SerdeMeter meter = SerdeMeter.enter();
+        try {
+            return serde.serializer().serialize(topic, currentHeaders(), value);
+        } finally {
+            meter.exit();
+        }
     }
 
     @Override
@@ -59,7 +69,13 @@ final class TopicCodec<T> implements Codec<T> {
 
     @Override
     public T deserialize(byte[] bytes, int at, int length) {
-        return serde.deserializer().deserialize(topic, currentHeaders(), Arrays.copyOfRange(bytes, at, at + length));
+        SerdeMeter meter = SerdeMeter.enter();
+        try {
+            return serde.deserializer()
+                    .deserialize(topic, currentHeaders(), Arrays.copyOfRange(bytes, at, at + length));
+        } finally {
+            meter.exit();
+        }
     }
 
     private Headers currentHeaders() {
