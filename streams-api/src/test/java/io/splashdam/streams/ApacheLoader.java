@@ -18,13 +18,13 @@ public final class ApacheLoader extends ClassLoader {
     private final Remapper imports = new Remapper(Opcodes.ASM9) {
         @Override
         public String map(String name) {
-            return isCopied(name.replace('/', '.'))
+            return isCopied(name.replace('/', '.')) || name.startsWith("io/splashdam/streams/serde/")
                     ? name
                     : name.replace("io/splashdam/streams/", "org/apache/kafka/streams/");
         }
     };
 
-    /** @param classes may use each other, and the part of our API that Kafka Streams has too */
+    /** @param classes may use each other, our serdes, and the part of our API that Kafka Streams has too */
     public ApacheLoader(Class<?>... classes) {
         super(ApacheLoader.class.getClassLoader());
         names = Stream.of(classes).map(Class::getName).toList();

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import org.apache.kafka.common.serialization.Serde;
 
 /**
  * Runs one application on simulated instances. With {@code exchange=packed}, 1 to 4 instances share the tasks, and the
@@ -52,7 +53,14 @@ final class Deployment {
         List<Runnable> backgroundJobs;
     }
 
-    Deployment(String id, Pipeline pipeline, SimulatedLog log, OpenCalls calls, Random random, InstantSource clock) {
+    Deployment(
+            String id,
+            Pipeline pipeline,
+            Serde<String> values,
+            SimulatedLog log,
+            OpenCalls calls,
+            Random random,
+            InstantSource clock) {
         this.log = log;
         this.calls = calls;
         this.random = random;
@@ -63,7 +71,7 @@ final class Deployment {
                 id,
                 pipeline.applications(),
                 exchanges.get(random.nextInt(4) == 0 ? exchanges.size() - 1 : 0),
-                Pipeline.serdes(Map.of("exchange.buffer.bytes", bufferBytes)),
+                Pipeline.serdes(values, Map.of("exchange.buffer.bytes", bufferBytes)),
                 oneOf(0, 1 << 20, 1 << 20),
                 oneOf(100, 1_000, 1 << 20),
                 oneOf(10, 100, 300));

@@ -19,7 +19,7 @@ class OrderSimulationTest {
 
     @Test
     void everyDeploymentGivesTheResultsOfOneThread() {
-        run(Long.getLong("simulation.seed", 1), Integer.getInteger("simulation.seeds", SEEDS));
+        run(Long.getLong("simulation.seed", -SEEDS / 3), Integer.getInteger("simulation.seeds", SEEDS));
     }
 
     /** These found overlapping joins with different numbers of partitions, and records that overtook a watermark or a hold. */
@@ -38,6 +38,12 @@ class OrderSimulationTest {
     @Tag("soak")
     void twentyThousandDeploymentsGiveTheResultsOfOneThread() {
         run(Long.getLong("simulation.seed", 1_000_000), Integer.getInteger("simulation.seeds", SOAK_SEEDS));
+    }
+
+    @Test
+    @Tag("soak")
+    void otherSerdesGiveTheResultsOfOneThread() {
+        run(-SOAK_SEEDS / 4, SOAK_SEEDS / 4);
     }
 
     private static void run(long firstSeed, int seeds) {

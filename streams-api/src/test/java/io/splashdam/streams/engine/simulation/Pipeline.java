@@ -13,10 +13,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 
 /**
- * Describes applications and their topics. All keys and values are strings.
+ * Describes applications and their topics. All keys and values in the topics are texts.
  *
  * @param applications writers come before their readers
  * @param partitions the number of partitions of each topic that is not internal
@@ -54,8 +55,8 @@ record Pipeline(
         this(new LinkedHashMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
     }
 
-    static DefaultSerdes serdes(Map<String, Object> settings) {
-        return new DefaultSerdes(Serdes.String(), Serdes.String(), settings);
+    static DefaultSerdes serdes(Serde<String> values, Map<String, Object> settings) {
+        return new DefaultSerdes(Serdes.String(), values, settings);
     }
 
     int partitionCount(String topic) {

@@ -24,24 +24,28 @@ final class RandomPipeline {
         return new Scenario(pipeline, input, isLive, false, Reference.run(of(seed, null), input));
     }
 
-    /** Returns the seed of a pipeline that can start. Those in which time waits for held records are left to {@link RandomHolds}. */
+    /** Returns the seed of a pipeline that can start. */
     private static long findSeed(Random random, OpenCalls calls) {
         while (true) {
             long seed = random.nextLong();
             try {
-                Pipeline pipeline = of(seed, calls);
-                pipeline.applications()
-                        .values()
-                        .forEach(topology -> TaskPlan.of(topology, pipeline::partitionCount)
-                                .expectKeysInOneTask(topology, pipeline::partitionCount));
-                if (pipeline.applications().keySet().stream()
-                        .noneMatch(id -> pipeline.exchanges(id).isEmpty() || pipeline.hasHolds(id))) {
+                if (canStart(of(seed, calls))) {
                     return seed;
                 }
             } catch (TopologyException | StartFailure refused) {
                 // For example, joined topics have different numbers of partitions.
             }
         }
+    }
+
+    /** Returns false also for pipelines in which time waits for held records, which are left to {@link RandomHolds}. */
+    static boolean canStart(Pipeline pipeline) {
+        pipeline.applications()
+                .values()
+                .forEach(topology -> TaskPlan.of(topology, pipeline::partitionCount)
+                        .expectKeysInOneTask(topology, pipeline::partitionCount));
+        return pipeline.applications().keySet().stream()
+                .noneMatch(id -> pipeline.exchanges(id).isEmpty() || pipeline.hasHolds(id));
     }
 
     /** @param calls null for the reference, which calls the function of {@code mapAsync} directly */

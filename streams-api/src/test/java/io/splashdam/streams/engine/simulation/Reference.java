@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.serialization.Serdes;
 
 /**
  * Defines the right results. Takes the source records in the order of their positions, and runs each of them to its
@@ -136,7 +137,7 @@ final class Reference {
         for (SubTopology part : topology.subTopologies()) {
             for (int number = 0; number < plan.partitions().get(part.id()); number++) {
                 Task task = SimulatedThread.plainTask(
-                        id, topology, part, number, Pipeline.serdes(Map.of()), outputsOf(number));
+                        id, topology, part, number, Pipeline.serdes(Serdes.String(), Map.of()), outputsOf(number));
                 tasks.add(task);
                 for (String topic : part.sources().stream()
                         .flatMap(source -> source.topics().stream())

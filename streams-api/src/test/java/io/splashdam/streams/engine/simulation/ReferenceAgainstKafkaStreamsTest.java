@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.simulation.QuietLogging;
@@ -8,14 +9,18 @@ import io.splashdam.streams.ApacheLoader;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 import org.junit.jupiter.api.Tag;
@@ -29,19 +34,22 @@ class ReferenceAgainstKafkaStreamsTest {
     private static final int FIRST = Integer.getInteger("reference.first", 0);
 
     private final ApacheLoader apache = new ApacheLoader(OperatorTree.class, Values.class, PauseDetector.class);
+    private final ApacheLoader apacheItems = new ApacheLoader(ItemChain.class, Item.class, Values.class);
 
     @TempDir
     Path state;
 
     @Test
     void someTopologiesHaveTheSameResults() throws Exception {
-        compare(40);
+        compare(30);
+        compareItems(24);
     }
 
     @Test
     @Tag("soak")
     void manyTopologiesHaveTheSameResults() throws Exception {
         compare(2_000);
+        compareItems(1_000);
     }
 
     private void compare(int defaultCount) throws Exception {
@@ -50,7 +58,8 @@ class ReferenceAgainstKafkaStreamsTest {
         for (int seed = FIRST; seed < FIRST + Integer.getInteger("reference.seeds", defaultCount); seed++) {
             Pipeline pipeline = pipeline(OperatorTree.topology(random(seed)).snapshot());
             List<SourceRecord> input = input(pipeline, seed);
-            List<Message> expected = withoutFalseNulls(runKafkaStreams(seed, input));
+            List<Message> expected = withoutFalseNulls(
+                    runKafkaStreams(apache.topology(random(seed)), input).apply("out"));
             records += expected.size();
             try {
                 Reference.run(pipeline, input).expectEqualTo(Results.of(pipeline, topic -> expected));
@@ -61,6 +70,21 @@ class ReferenceAgainstKafkaStreamsTest {
         System.out.println("compared " + records + " records with those of Kafka Streams");
         assertThat(failures).isEmpty();
         assertThat(records).isPositive();
+    }
+
+    private void compareItems(int defaultCount) throws Exception {
+        for (int seed = FIRST; seed < FIRST + Integer.getInteger("reference.seeds", defaultCount); seed++) {
+            Item.Kind kind = Item.Kind.number(seed);
+            Pipeline pipeline = RandomItems.pipeline(random(seed), kind, 1);
+            List<SourceRecord> input = RandomItems.input(pipeline, random(~seed), kind);
+            Results expected =
+                    Results.of(pipeline, runKafkaStreams(apacheItems.topology(random(seed), kind.name()), input));
+            Results found = Reference.run(pipeline, input);
+
+            assertThatCode(() -> found.expectEqualTo(expected))
+                    .as("%s, -Dreference.seeds=1 -Dreference.first=%d", kind, seed)
+                    .doesNotThrowAnyException();
+        }
     }
 
     /** An outer join of Kafka Streams reports some records as unmatched within the grace period, and then matches them. See {@code grace} in OrderDifferencesIT. */
@@ -107,7 +131,8 @@ class ReferenceAgainstKafkaStreamsTest {
         return input;
     }
 
-    private List<Message> runKafkaStreams(int seed, List<SourceRecord> input) throws Exception {
+    /** Returns the records of each output topic. */
+    private Function<String, List<Message>> runKafkaStreams(Topology topology, List<SourceRecord> input) {
         Properties settings = new Properties();
         settings.put("application.id", "app");
         settings.put("state.dir", state.toString());
@@ -116,18 +141,22 @@ class ReferenceAgainstKafkaStreamsTest {
         settings.put("statestore.cache.max.bytes", 0);
         settings.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
         settings.put(StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION, 0L);
-        try (var driver = new TopologyTestDriver(apache.topology(random(seed)), settings)) {
+        try (var driver = new TopologyTestDriver(topology, settings)) {
             for (SourceRecord record : input) {
                 Message message = record.message();
                 driver.createInputTopic(record.partition().topic(), new StringSerializer(), new StringSerializer())
                         .pipeInput(message.keyText(), message.valueText(), message.timestampMs());
             }
-            return driver
-                    .createOutputTopic("out", new StringDeserializer(), new StringDeserializer())
-                    .readRecordsToList()
-                    .stream()
-                    .map(record -> Message.of(record.timestamp(), record.key(), record.value()))
-                    .toList();
+            Map<String, List<Message>> outputs = new HashMap<>();
+            for (String topic : List.of(ItemChain.RECORDS, ItemChain.ROWS)) {
+                var records = driver
+                        .createOutputTopic(topic, new StringDeserializer(), new StringDeserializer())
+                        .readRecordsToList()
+                        .stream()
+                        .map(record -> Message.of(record.timestamp(), record.key(), record.value()));
+                outputs.put(topic, records.toList());
+            }
+            return outputs::get;
         }
     }
 }

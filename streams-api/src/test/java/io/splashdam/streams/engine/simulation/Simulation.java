@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 
 /** Runs the pipeline of one seed with faults, lets it come to rest, and compares its results with the expected ones. */
 final class Simulation {
@@ -38,21 +40,27 @@ final class Simulation {
 
     private long nowMs = 1_800_000_000_000L;
 
+    /** @param seed negative for other serdes than Kafka's: chains of items if it is even, and otherwise kept texts */
     Simulation(long seed) {
         calls = new OpenCalls(seed);
         // The first numbers of generators with neighbouring seeds are similar.
         random = new Random(new SplittableRandom(seed).nextLong());
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
-        scenario = random.nextInt(3) == 0
-                ? RandomHolds.scenario(random, calls, clock)
-                : RandomPipeline.scenario(random, calls);
+        if (seed < 0 && seed % 2 == 0) {
+            scenario = RandomItems.scenario(random, Item.Kind.number(seed / 2));
+        } else {
+            scenario = random.nextInt(3) == 0
+                    ? RandomHolds.scenario(random, calls, clock)
+                    : RandomPipeline.scenario(random, calls);
+        }
+        Serde<String> values = seed < 0 ? new KeptText() : Serdes.String();
         pipeline = scenario.pipeline();
         faultInterval = random.nextInt(4) * 6;
         markerSlowness = 1 + random.nextInt(4);
         log = new SimulatedLog(random, random.nextInt(3) > 0);
         pipeline.partitions().forEach((topic, count) -> log.createTopicIfAbsent(topic, count, Map.of()));
         for (String id : pipeline.applications().keySet()) {
-            deployments.add(new Deployment(id, pipeline, log, calls, random, clock));
+            deployments.add(new Deployment(id, pipeline, values, log, calls, random, clock));
         }
     }
 
