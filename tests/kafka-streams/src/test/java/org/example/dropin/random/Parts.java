@@ -335,7 +335,11 @@ final class Parts {
 
     /** Returns a serde of the application, or null. Most topologies use only the default serdes. */
     Serde<String> serde() {
-        return hasOwnSerdes && choices.option(3, "tagged") ? Tagged.TEXT : null;
+        if (!hasOwnSerdes || !choices.option(3, "tagged")) {
+            return null;
+        }
+        // On a broker, the time of a commit would decide how often an inexact serde converts a value.
+        return !isOnBroker && choices.option(2, "inexact") ? choices.of(Tagged.INEXACT) : Tagged.TEXT;
     }
 
     <S extends StateStore> Materialized<String, Long, S> forCounts(Materialized<String, Long, S> store) {
