@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +59,7 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                 site.connectorReports().stream()
                         .filter(each -> Room.fits(each.pipeline() + each.name()))
                         .toList(),
-                room.omitted());
+                room.omitted() + broker.groups().admin().swappedGroups());
     }
 
     private static DiskSpace space(Broker broker) {
@@ -88,9 +87,7 @@ public record LocalReport(Site site, @Nullable Broker broker) {
 
     private static List<Group> groups(GroupCoordinator coordinator, Room room) {
         List<ListedGroup> listed =
-                Waiting.resultOf(coordinator.admin().listGroups(Set.of(), Set.of()), "The group coordinator")
-                        .groups()
-                        .stream()
+                Waiting.resultOf(coordinator.admin().listGroupsOnHeap(), "The group coordinator").groups().stream()
                         .sorted(Comparator.comparing(group -> group.state().equals("Empty")))
                         .toList();
         List<Group> groups = new ArrayList<>();

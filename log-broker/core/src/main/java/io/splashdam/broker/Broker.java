@@ -129,7 +129,7 @@ public final class Broker implements AutoCloseable {
         brokerConfigChanges = new BrokerConfigChanges(controller, config, this::image);
         groupSettings = new GroupConfigChanges(controller, config, metadataMemory);
         LocalStorage storage = new LocalStorage(directory, partitions, ring, config, monitoring.topics());
-        coordinators = startup.createCoordinators(loaded, this::image, ring, topics, monitoring);
+        coordinators = startup.createCoordinators(loaded, this::image, storage, topics, monitoring);
         mode.start(storage, image, this::publish, groups().admin()::onTopicDeleted, coordinators);
         coordinators.start(startup.expiryClock()::read).forEach(supervisor::add);
 

@@ -11,6 +11,7 @@ import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.controller.NewUsers;
 import io.splashdam.broker.controller.Topics;
+import io.splashdam.broker.coordinator.SwapFile;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.local.ClusterClient;
@@ -217,19 +218,20 @@ final class BrokerStartup {
     Coordinators createCoordinators(
             NodeMode.Loaded loaded,
             Supplier<ClusterImage> images,
-            Ring ring,
+            LocalStorage storage,
             Topics topics,
             BrokerMonitoring monitoring) {
         var components = new Coordinators.Components(
                 config.current(),
                 images,
                 partitions,
-                ring,
+                storage.ring(),
                 clock,
                 random,
                 loaded.controller()::nextProducerId,
                 new GroupEvents(monitoring.groups()),
-                budgets);
+                budgets,
+                () -> new SwapFile(disk, storage.directory().keptBytes()));
         Peers peers = loaded.peers();
         return closeOnShutdown(
                 peers == null

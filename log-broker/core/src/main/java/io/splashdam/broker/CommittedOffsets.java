@@ -5,7 +5,6 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
-import io.splashdam.broker.coordinator.group.ListGroupsResponse;
 import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest.PartitionCommit;
@@ -19,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -92,9 +92,13 @@ final class CommittedOffsets implements GroupOffsets {
 
     @Override
     public CompletableFuture<List<String>> groups() {
-        return retryWhileLoading(() -> groups.admin().listGroups(Set.of(), Set.of()), ListGroupsResponse::error)
-                .thenApply(response ->
-                        response.groups().stream().map(ListedGroup::groupId).toList());
+        Set<String> ids = new TreeSet<>();
+        Function<List<ListedGroup>, ErrorCode> add = page -> {
+            page.forEach(group -> ids.add(group.groupId()));
+            return ErrorCode.NONE;
+        };
+        return retryWhileLoading(() -> groups.admin().listGroups(Set.of(), Set.of(), add), error -> error)
+                .thenApply(error -> List.copyOf(ids));
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.GroupListener;
 import io.splashdam.broker.coordinator.ShardLog;
 import io.splashdam.broker.coordinator.ShardPartitioner;
+import io.splashdam.broker.coordinator.SwapFile;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.routing.Leaders;
 import io.splashdam.broker.coordinator.routing.MarkerRouter;
@@ -66,7 +67,8 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
             RandomGenerator random,
             Supplier<? extends CompletionStage<Long>> producerIds,
             GroupListener groupListener,
-            Budgets budgets) {}
+            Budgets budgets,
+            Supplier<SwapFile> newSwapFile) {}
 
     private Coordinators(
             Components broker,
@@ -84,7 +86,8 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
                 broker.random(),
                 broker.groupListener(),
                 broker.image(),
-                broker.budgets());
+                broker.budgets(),
+                broker.newSwapFile());
         markers = new TransactionMarkers(leaders, guards, broker.ring(), groups, broker.clock());
         router = new MarkerRouter(leaders, markers, peers);
         transactions = new TransactionCoordinator(

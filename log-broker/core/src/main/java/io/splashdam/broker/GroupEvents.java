@@ -2,6 +2,7 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.coordinator.GroupListener;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.supervision.RepeatLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,5 +60,15 @@ final class GroupEvents implements GroupListener {
                 .with("group", groupId)
                 .with("offsets", offsets)
                 .toString());
+    }
+
+    @Override
+    public void onSwapFailed(String reason) {
+        RepeatLog.of(GroupEvents.class)
+                .warn(
+                        "{}",
+                        EventLine.of("group.swap.failed")
+                                .with("reason", reason)
+                                .with("remedy", "free space in the data directory, or new groups will be refused"));
     }
 }

@@ -28,7 +28,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.utils.Utils;
@@ -63,7 +62,7 @@ class CoordinatorElectionTest {
     void aResignationFailsWaitingRequestsAndDropsGroupsAndTimers() {
         node.isFollowerFetching = false;
         CompletableFuture<ErrorCode> waiting = commit(7);
-        var listed = node.send(groups.admin().listGroups(Set.of(), Set.of()));
+        var listed = node.send(groups.admin().listGroupsOnHeap());
         assertThat(waiting).isNotDone();
         assertThat(listed).isNotDone();
 

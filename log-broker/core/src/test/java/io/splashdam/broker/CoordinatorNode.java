@@ -13,6 +13,7 @@ import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.GroupListener;
+import io.splashdam.broker.coordinator.group.GroupCoordinatorFixture;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest.PartitionCommit;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
@@ -105,7 +106,8 @@ final class CoordinatorNode implements TransactionPeers, AutoCloseable {
                         new Random(1),
                         () -> CompletableFuture.completedFuture(nextProducerId++),
                         GroupListener.NONE,
-                        Budgets.unlimited()),
+                        Budgets.unlimited(),
+                        GroupCoordinatorFixture::swapFile),
                 this);
     }
 

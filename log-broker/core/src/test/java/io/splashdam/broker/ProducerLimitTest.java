@@ -118,10 +118,11 @@ class ProducerLimitTest {
     }
 
     @Test
-    void followerExpiresProducersEarlyWithoutKnowingTheirUsers() {
+    void followerExpiresTransactionalProducersEarlyWithoutKnowingTheirUsers() {
         node.elect(A, 2);
         for (int id = 0; id < 56; id++) {
-            append(batch(id, 0, 0).putLong(0, id).putInt(12, 1), AppendRule.COPY, Owner.NONE);
+            ByteBuffer marker = new EndTransactionMarker(true, 0).toBatch(id, (short) 1, 0);
+            append(marker.putLong(0, id).putInt(12, 1), AppendRule.COPY, Owner.NONE);
         }
 
         node.partition(A).log().appender().expireProducersEarly(0);

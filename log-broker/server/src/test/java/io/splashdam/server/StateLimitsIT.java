@@ -33,6 +33,8 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -125,13 +127,24 @@ class StateLimitsIT {
 
     @Test
     void groupsWithoutMembersAreLimited() {
-        start("group.coordinator.members.max.bytes", "40000");
+        start("group.coordinator.members.max.bytes", "2mb");
 
+        // Groups with such names are too large to be swapped out.
         assertShared(
-                name -> joinAndLeave(eve, name),
-                name -> joinAndLeave(alice, name),
+                name -> joinAndLeave(eve, name + "x".repeat(30_000)),
+                name -> joinAndLeave(alice, name + "x".repeat(30_000)),
                 Errors.GROUP_MAX_SIZE_REACHED,
                 () -> broker.budgets().members());
+    }
+
+    @Test
+    void swappedGroupsAreLimited() {
+        settings.put("group.coordinator.offsets.max.bytes", "2000");
+        start("group.coordinator.members.max.bytes", "40000");
+
+        assertThat(fill(name -> joinAndLeave(eve, name), Errors.GROUP_MAX_SIZE_REACHED))
+                .isGreaterThan(80);
+        assertThat(joinAndLeave(alice, "alice")).isEqualTo(Errors.NONE);
     }
 
     @Test
@@ -165,9 +178,8 @@ class StateLimitsIT {
     }
 
     @Test
-    void throwawayGroupsExpireEarlyAlsoAfterARestart() {
+    void idleGroupsLeaveTheHeapAndAreStillListed() {
         settings.put("offsets.topic.num.partitions", "1");
-        settings.put("offsets.early.expiry.ms", "0");
         start("group.coordinator.offsets.max.bytes", "400000");
         assertThat(commit(eve, "billing")).isEqualTo(Errors.NONE);
 
@@ -178,8 +190,15 @@ class StateLimitsIT {
             }
         }
 
-        var offsets = broker.groups().fetchOffsets(FetchOffsetsRequest.of("billing", null));
-        assertThat(offsets.toCompletableFuture().join().offsets()).hasSize(1);
+        assertThat(broker.groups().admin().swappedGroups()).isGreaterThan(200);
+        for (int version = 0; version <= 5; version++) {
+            var listed = eve.ask(new ListGroupsRequestData(), version, ListGroupsResponseData.class);
+            assertThat(listed.groups()).hasSize(401).doesNotHaveDuplicates();
+        }
+        for (int run = 0; run < 400; run++) {
+            var offsets = broker.groups().fetchOffsets(FetchOffsetsRequest.of("console-consumer-" + run, null));
+            assertThat(offsets.toCompletableFuture().join().offsets()).hasSize(1);
+        }
     }
 
     @Test

@@ -690,14 +690,6 @@ final class BrokerSettings {
             1,
             NO_LIMIT,
             "The interval between two checks for expired offsets."));
-    static final Setting OFFSETS_EARLY_EXPIRY_MS = add(
-            Setting.int64(
-                    "offsets.early.expiry.ms",
-                    MS,
-                    "-1",
-                    -1,
-                    NO_LIMIT,
-                    "The time for which a throwaway group keeps its offsets even if its user is short of memory. With -1 they never expire early, and new groups are refused instead."));
     static final Setting OFFSETS_TOPIC_PARTITIONS = add(Setting.int32(
             "offsets.topic.num.partitions",
             NONE,

@@ -14,7 +14,6 @@ import java.util.Map;
  * @param offsetMetadataMaxBytes {@code offset.metadata.max.bytes}
  * @param offsetsRetentionMs {@code offsets.retention.minutes}
  * @param offsetsRetentionCheckIntervalMs {@code offsets.retention.check.interval.ms}
- * @param offsetsEarlyExpiryMs {@code offsets.early.expiry.ms}; -1 for never
  * @param offsetsTopicPartitions {@code offsets.topic.num.partitions}; only used when the topic is created
  * @param offsetsTopicSegmentBytes {@code offsets.topic.segment.bytes}
  * @param consumer the configuration of groups that use the consumer protocol
@@ -29,7 +28,6 @@ public record GroupConfig(
         int offsetMetadataMaxBytes,
         long offsetsRetentionMs,
         long offsetsRetentionCheckIntervalMs,
-        long offsetsEarlyExpiryMs,
         int offsetsTopicPartitions,
         int offsetsTopicSegmentBytes,
         ConsumerGroupConfig consumer,
@@ -55,7 +53,6 @@ public record GroupConfig(
                 settings.int32(BrokerSettings.OFFSET_METADATA_MAX_BYTES),
                 settings.int64(BrokerSettings.OFFSETS_RETENTION_MINUTES) * Unit.MINUTES.ms(),
                 settings.int64(BrokerSettings.OFFSETS_RETENTION_CHECK_INTERVAL_MS),
-                settings.int64(BrokerSettings.OFFSETS_EARLY_EXPIRY_MS),
                 settings.int32(BrokerSettings.OFFSETS_TOPIC_PARTITIONS),
                 settings.int32(BrokerSettings.OFFSETS_TOPIC_SEGMENT_BYTES),
                 ConsumerGroupConfig.of(settings),

@@ -24,4 +24,7 @@ public interface GroupListener {
      * @param offsets the number of deleted offsets
      */
     default void onOffsetsExpired(String groupId, int offsets) {}
+
+    /** Called when idle groups stay on the heap, because their swap file cannot be written. */
+    default void onSwapFailed(String reason) {}
 }

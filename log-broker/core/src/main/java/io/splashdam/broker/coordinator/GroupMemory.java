@@ -2,6 +2,7 @@ package io.splashdam.broker.coordinator;
 
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.limit.KeyedLedger;
+import io.splashdam.broker.limit.Owner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,12 @@ public record GroupMemory(KeyedLedger members, KeyedLedger offsets) {
     /** Returns the memory of a shard that has no limit. */
     public static GroupMemory unlimited() {
         return of(Budgets.unlimited());
+    }
+
+    /** Returns the user for whom a group is counted. */
+    public Owner ownerOf(String groupId) {
+        Owner ofOffsets = offsets.ownerOf(groupId);
+        return ofOffsets.isNone() ? members.ownerOf(groupId) : ofOffsets;
     }
 
     /** Returns the size of the characters of a string. One character outside of Latin-1 doubles that of all others. */

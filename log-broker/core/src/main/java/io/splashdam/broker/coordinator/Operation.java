@@ -5,4 +5,9 @@ package io.splashdam.broker.coordinator;
 public interface Operation<S extends CoordinatorShard, R> {
     /** Handles the request on the coordinator's thread. The response belongs to {@code pendingRequest}. */
     Decision decide(S coordinatorShard, PendingRequest<R> pendingRequest, ClockReading now);
+
+    /** Returns a decision that is applied before {@link #decide} is called. */
+    default Decision prepare(S coordinatorShard, ClockReading now) {
+        return Decision.EMPTY;
+    }
 }

@@ -130,6 +130,7 @@ final class ShardContext<S extends CoordinatorShard> {
         }
         openRequests.add(pendingRequest);
         try {
+            apply(active, operation.prepare(active, now), now);
             apply(active, operation.decide(active, pendingRequest, now), now);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             reloadAfterError(e, now);

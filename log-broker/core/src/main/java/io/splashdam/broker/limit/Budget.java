@@ -1,6 +1,7 @@
 package io.splashdam.broker.limit;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +96,16 @@ public final class Budget {
         }
         double own = Math.max(0, -room(EARLY_EXPIRY, owner)) / (double) countedFor(owner);
         return whole == null || !alsoInWhole ? own : Math.max(own, whole.surplus(owner, true));
+    }
+
+    /** Returns whether the owner holds more than half of what the others have left, or has a surplus in the whole. */
+    public synchronized boolean isAboveHalf(Owner owner) {
+        return room(EARLY_EXPIRY, owner) < 0 || surplus(owner, true) > 0;
+    }
+
+    /** Returns the owners that are {@linkplain #isAboveHalf above their half}. */
+    public synchronized List<Owner> ownersAboveHalf() {
+        return amounts.keySet().stream().filter(this::isAboveHalf).toList();
     }
 
     private boolean admit(Owner owner, long more, Share share, Object subject) {

@@ -120,7 +120,7 @@ public final class KeyedLedger {
     }
 
     /** Returns the bytes of a key, including its name. */
-    long sizeOf(String key) {
+    public long sizeOf(String key) {
         return size(key, bytesOf(key));
     }
 

@@ -18,7 +18,6 @@ import io.splashdam.broker.partition.Partitions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -97,9 +96,9 @@ public final class GroupMetrics implements GroupListener, MetricSource {
                         "Partitions of the group coordinator that were reloaded after an internal error.")
                 .add(monitored.groups().unexpectedErrors());
         long deadlineNs = nanoClock.getAsLong() + WAIT_NS;
-        ListGroupsResponse listed = await(monitored.groups().admin().listGroups(Set.of(), Set.of()), deadlineNs);
+        ListGroupsResponse listed = await(monitored.groups().admin().listGroupsOnHeap(), deadlineNs);
         List<ListedGroup> groups = listed == null ? List.of() : listed.groups();
-        writeStates(page, groups);
+        writeStates(page, groups, monitored.groups().admin().swappedGroups());
         Family lag = page.gauge(
                 "kafka_consumergroup_lag", "Records between a group's committed offset and the high watermark.");
         Family offset = page.gauge("kafka_consumergroup_current_offset", "The offset that a group has committed.");
@@ -116,13 +115,16 @@ public final class GroupMetrics implements GroupListener, MetricSource {
         }
     }
 
-    private static void writeStates(MetricPage page, List<ListedGroup> groups) {
-        page.gauge(COUNT, "Consumer groups (NumGroups).").add(groups.size());
+    private static void writeStates(MetricPage page, List<ListedGroup> groups, int swapped) {
+        page.gauge("splashdam_group_swapped", "Idle groups that were moved from the heap to a file.")
+                .add(swapped);
+        page.gauge(COUNT, "Consumer groups (NumGroups).").add((long) groups.size() + swapped);
         for (String state : STATES) {
             page.gauge(COUNT + state.toLowerCase(Locale.ROOT), "Consumer groups in state " + state + ".")
                     .add(groups.stream()
-                            .filter(group -> group.state().equals(state))
-                            .count());
+                                    .filter(group -> group.state().equals(state))
+                                    .count()
+                            + (state.equals("Empty") ? swapped : 0));
         }
     }
 

@@ -10,6 +10,7 @@ import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.GroupListener;
 import io.splashdam.broker.coordinator.ShardPartitioner;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
+import io.splashdam.broker.coordinator.group.GroupCoordinatorFixture;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.transaction.EmbeddedProducerResponse;
@@ -524,7 +525,8 @@ final class WholeTransactionSimulation {
                 random,
                 GroupListener.NONE,
                 () -> image,
-                Budgets.unlimited());
+                Budgets.unlimited(),
+                GroupCoordinatorFixture::swapFile);
         TransactionCoordinator transactions = new TransactionCoordinator(
                 settings.transaction(),
                 ShardPartitioner.of(2),

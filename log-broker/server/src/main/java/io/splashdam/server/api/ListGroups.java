@@ -1,15 +1,18 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.coordinator.group.GroupAdmin;
-import io.splashdam.broker.coordinator.group.ListGroupsResponse;
+import io.splashdam.broker.coordinator.group.ListedGroup;
+import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.server.wire.GroupListing;
 import java.util.HashSet;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
-import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
@@ -21,27 +24,38 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * <p>Without DESCRIBE on the cluster, it only returns the groups on which the client has DESCRIBE.
  */
 record ListGroups(GroupAdmin admin) implements RequestHandler<ListGroupsRequestData> {
+    private static final RepeatLog log = RepeatLog.of(ListGroups.class);
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(ListGroupsRequestData request, RequestContext requestContext) {
-        return admin.listGroups(new HashSet<>(request.statesFilter()), new HashSet<>(request.typesFilter()))
-                .thenApply(response -> toWire(response, requestContext.permissions()));
+        GroupListing listing = new GroupListing(requestContext.version());
+        return admin.listGroups(
+                        new HashSet<>(request.statesFilter()),
+                        new HashSet<>(request.typesFilter()),
+                        page -> listing.add(visible(page, requestContext.permissions())))
+                .whenComplete((error, failure) -> {
+                    if (error != ErrorCode.NONE) {
+                        listing.clear();
+                    }
+                    if (error == ErrorCode.POLICY_VIOLATION) {
+                        log.warn(
+                                "A list of groups exceeds a third of the heap size, {} bytes. Filter it by state, or raise -Xmx.",
+                                GroupListing.MAX_BYTES);
+                    }
+                })
+                .thenApply(error -> listing.setErrorCode(error.code()));
     }
 
-    private static ListGroupsResponseData toWire(ListGroupsResponse response, Permissions permissions) {
-        ListGroupsResponseData data =
-                new ListGroupsResponseData().setErrorCode(response.error().code());
-        response.groups()
-                .forEach(group -> data.groups()
-                        .add(new ListedGroup()
-                                .setGroupId(group.groupId())
-                                .setProtocolType(group.protocolType())
-                                .setGroupState(group.state())
-                                .setGroupType(group.type())));
-        if (!permissions.allowsCluster(AclOperation.DESCRIBE)) {
-            data.groups()
-                    .removeIf(group -> !permissions.allows(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId()));
-        }
-        return data;
+    private static List<ListGroupsResponseData.ListedGroup> visible(List<ListedGroup> groups, Permissions permissions) {
+        boolean seesAll = permissions.allowsCluster(AclOperation.DESCRIBE);
+        return groups.stream()
+                .filter(group ->
+                        seesAll || permissions.allows(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId()))
+                .map(group -> new ListGroupsResponseData.ListedGroup()
+                        .setGroupId(group.groupId())
+                        .setProtocolType(group.protocolType())
+                        .setGroupState(group.state())
+                        .setGroupType(group.type()))
+                .toList();
     }
 }

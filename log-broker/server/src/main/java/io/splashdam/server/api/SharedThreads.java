@@ -20,6 +20,10 @@ final class SharedThreads {
     private final SharedThread controller =
             new SharedThread((response, task) -> response.whenComplete((result, failure) -> task.run()));
 
+    /** A listing of groups consists of many requests to the coordinator. */
+    private final SharedThread listings =
+            new SharedThread((response, task) -> response.whenComplete((result, failure) -> task.run()));
+
     SharedThreads(Broker broker) {
         groups = new SharedThread((response, task) -> broker.groups().afterQueuedRequests(task));
         transactions =
@@ -38,7 +42,7 @@ final class SharedThreads {
     }
 
     void onClose(Connection connection) {
-        List.of(groups, transactions, append, controller).forEach(thread -> thread.onClose(connection));
+        List.of(groups, transactions, append, controller, listings).forEach(thread -> thread.onClose(connection));
     }
 
     private @Nullable SharedThread threadOf(DecodedRequest.Request request) {
@@ -51,12 +55,12 @@ final class SharedThreads {
                     STREAMS_GROUP_HEARTBEAT,
                     OFFSET_FETCH,
                     OFFSET_DELETE,
-                    LIST_GROUPS,
                     DESCRIBE_GROUPS,
                     CONSUMER_GROUP_DESCRIBE,
                     STREAMS_GROUP_DESCRIBE,
                     STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
                     DELETE_GROUPS -> groups;
+            case LIST_GROUPS -> listings;
             case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> isLarge ? groups : null;
             case LIST_TRANSACTIONS, DESCRIBE_TRANSACTIONS -> transactions;
             case ADD_PARTITIONS_TO_TXN -> isLarge ? transactions : null;

@@ -17,6 +17,9 @@ public final class ResponseEncoder {
      * @param header the header of the request
      */
     public static Payload encode(RequestHeader header, ApiMessage response) {
+        if (response instanceof GroupListing listing) {
+            return listing.encode(header);
+        }
         try {
             return encode(header, response, header.version());
         } catch (RuntimeException perhapsTooLong) {

@@ -48,7 +48,7 @@ class HostileIT {
         try (var run = new HostileRun(directory, Map.of());
                 var state = new HostileState(run)) {
             run.attack("producers", () -> assertThat(state.fillProducers()).isGreaterThan(100_000));
-            run.attack("groups", () -> assertThat(state.fillGroupsWithOffsets()).isGreaterThan(1_500));
+            run.attack("groups", state::createGroupsWithOffsets);
         }
     }
 

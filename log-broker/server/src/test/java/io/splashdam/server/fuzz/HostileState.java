@@ -57,8 +57,10 @@ final class HostileState implements AutoCloseable {
         return PRODUCERS_PER_REQUEST * fill("requests of new producers", Errors.POLICY_VIOLATION, any -> produce());
     }
 
-    int fillGroupsWithOffsets() {
-        return fill("groups with offsets", Errors.INVALID_COMMIT_OFFSET_SIZE, group -> commit(group, ""));
+    /** Creates several times as many groups as the heap holds. */
+    void createGroupsWithOffsets() {
+        IntStream.range(0, 10_000)
+                .forEach(group -> assertThat(commit(group, "")).isZero());
     }
 
     private static int fill(String kind, Errors refusal, IntUnaryOperator create) {

@@ -359,7 +359,7 @@ final class ConsumerGroups {
 
     // ---- timers
 
-    private void removeTimersIfUnknown(String groupId) {
+    void removeTimersIfUnknown(String groupId) {
         if (store.consumerGroup(groupId) == null) {
             timers.remove(groupId);
         }

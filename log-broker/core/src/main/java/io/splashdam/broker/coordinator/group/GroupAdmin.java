@@ -2,10 +2,10 @@ package io.splashdam.broker.coordinator.group;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
-import io.splashdam.broker.coordinator.CoordinatorRuntime;
+import io.splashdam.broker.coordinator.Operation;
 import io.splashdam.broker.coordinator.RequestSize;
-import io.splashdam.broker.coordinator.ShardPartitioner;
 import io.splashdam.broker.coordinator.Slices;
+import io.splashdam.broker.coordinator.group.offset.SwappedGroups;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroupDescription;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,22 +16,26 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Runs the operations that concern several groups, by gathering the responses of their shards. What {@link
  * GroupCoordinator} says about threads, errors and authorization applies here too.
  */
 public final class GroupAdmin {
-    private final CoordinatorRuntime<GroupShard> runtime;
-    private final ShardPartitioner partitioner;
+    /** A page of a listing reads about this many blocks of the swap files, which are 4,000 small groups. */
+    private static final int BLOCKS_PER_PAGE = 8_192;
+
+    private final GroupRequests requests;
+    private final GroupSwap swap;
     private final ConsumerGroupConfig config;
 
     /** The group of each member that runs in this process. */
     private final Map<Object, String> embeddedMembers = new ConcurrentHashMap<>();
 
-    GroupAdmin(CoordinatorRuntime<GroupShard> runtime, ShardPartitioner partitioner, ConsumerGroupConfig config) {
-        this.runtime = runtime;
-        this.partitioner = partitioner;
+    GroupAdmin(GroupRequests requests, GroupSwap swap, ConsumerGroupConfig config) {
+        this.requests = requests;
+        this.swap = swap;
         this.config = config;
     }
 
@@ -41,8 +45,8 @@ public final class GroupAdmin {
             if (embeddedMembers.containsValue(groupId)) {
                 return CompletableFuture.completedFuture(GroupDescription.ofEmbeddedMember(groupId));
             }
-            return runtime.submit(
-                    partitioner.partitionFor(groupId),
+            return requests.submit(
+                    groupId,
                     RequestSize.BASE_BYTES,
                     (shard, pendingRequest, now) -> shard.describe(groupId, pendingRequest),
                     error -> GroupDescription.failed(error, groupId));
@@ -63,8 +67,8 @@ public final class GroupAdmin {
                 return CompletableFuture.completedFuture(ConsumerGroupDescription.failed(
                         ErrorCode.INVALID_GROUP_ID, "The group id must not be empty.", groupId));
             }
-            return runtime.submit(
-                    partitioner.partitionFor(groupId),
+            return requests.submit(
+                    groupId,
                     RequestSize.BASE_BYTES,
                     (shard, pendingRequest, now) ->
                             shard.describeConsumers(groupId, config.assignors().get(0), pendingRequest),
@@ -79,28 +83,62 @@ public final class GroupAdmin {
                 groupId -> groupId.isEmpty()
                         ? CompletableFuture.completedFuture(
                                 StreamsGroupDescription.failed(ErrorCode.INVALID_GROUP_ID, null, groupId))
-                        : runtime.submit(
-                                partitioner.partitionFor(groupId),
+                        : requests.submit(
+                                groupId,
                                 RequestSize.BASE_BYTES,
                                 (shard, pendingRequest, now) -> shard.describeStreams(groupId, pendingRequest),
                                 error -> StreamsGroupDescription.failed(error, null, groupId)));
     }
 
     /**
-     * Handles ListGroups. Returns the groups sorted by id.
+     * Handles ListGroups. Passes the groups to {@code pages}, because all of them together may not fit into the heap.
+     * Each page is sorted by id. There is only one, unless thousands of groups are swapped out.
      *
      * @param states names of states, in upper or lower case; empty for all
      * @param types {@code classic}, {@code consumer} or {@code streams}, in upper or lower case; empty for all
+     * @param pages returns an error to end the listing with it
      */
-    public CompletionStage<ListGroupsResponse> listGroups(Set<String> states, Set<String> types) {
-        List<CompletionStage<ListGroupsResponse>> parts = runtime.submitToAll(
-                RequestSize.BASE_BYTES,
-                (shard, pendingRequest, now) -> shard.list(pendingRequest),
-                error -> new ListGroupsResponse(error, List.of()));
+    public CompletionStage<ErrorCode> listGroups(
+            Set<String> states, Set<String> types, Function<List<ListedGroup>, ErrorCode> pages) {
         Set<String> wantedStates = lowerCase(states);
         Set<String> wantedTypes = lowerCase(types);
-        return Slices.gather(new ArrayList<>(), parts)
-                .thenApply(responses -> merged(responses, wantedStates, wantedTypes));
+        Function<ListGroupsResponse, ErrorCode> pass = page -> {
+            ErrorCode error = pages.apply(page.groups().stream()
+                    .filter(group -> states.isEmpty() || wantedStates.contains(group.stateInFilter()))
+                    .filter(group -> types.isEmpty() || wantedTypes.contains(group.type()))
+                    .toList());
+            return page.error().isNone() ? error : page.error();
+        };
+        if (!states.isEmpty() && !wantedStates.contains(ListedGroup.EMPTY.toLowerCase(Locale.ROOT))) {
+            return listGroupsOnHeap().thenApply(pass);
+        }
+        int bucketsPerPage = (int) Math.max(1, SwappedGroups.BUCKETS / (1 + swap.blocks() / BLOCKS_PER_PAGE));
+        return listFrom(0, bucketsPerPage, pass);
+    }
+
+    private CompletionStage<ErrorCode> listFrom(int from, int buckets, Function<ListGroupsResponse, ErrorCode> pass) {
+        int to = Math.min(from + buckets, SwappedGroups.BUCKETS);
+        return list((shard, pendingRequest, now) -> shard.list(from, to, pendingRequest))
+                .thenApply(pass)
+                .thenCompose(error -> error.isNone() && to < SwappedGroups.BUCKETS
+                        ? listFrom(to, buckets, pass)
+                        : CompletableFuture.completedFuture(error));
+    }
+
+    /** Returns the groups that are not swapped out, sorted by id. Used for metrics, which must not read the others. */
+    public CompletionStage<ListGroupsResponse> listGroupsOnHeap() {
+        return list((shard, pendingRequest, now) -> shard.list(pendingRequest));
+    }
+
+    /** Returns the number of idle groups that are swapped out (ADR 112). */
+    public int swappedGroups() {
+        return swap.count();
+    }
+
+    private CompletionStage<ListGroupsResponse> list(Operation<GroupShard, ListGroupsResponse> operation) {
+        List<CompletionStage<ListGroupsResponse>> parts = requests.runtime()
+                .submitToAll(RequestSize.BASE_BYTES, operation, error -> new ListGroupsResponse(error, List.of()));
+        return Slices.gather(new ArrayList<>(), parts).thenApply(GroupAdmin::merged);
     }
 
     private static Set<String> lowerCase(Set<String> names) {
@@ -109,18 +147,12 @@ public final class GroupAdmin {
         return lower;
     }
 
-    private static ListGroupsResponse merged(
-            List<ListGroupsResponse> responses, Set<String> states, Set<String> types) {
+    private static ListGroupsResponse merged(List<ListGroupsResponse> responses) {
         ErrorCode error = ErrorCode.NONE;
         List<ListedGroup> groups = new ArrayList<>();
         for (ListGroupsResponse response : responses) {
             error = error.isNone() ? response.error() : error;
-            for (ListedGroup group : response.groups()) {
-                String state = group.stateInFilter();
-                if ((states.isEmpty() || states.contains(state)) && (types.isEmpty() || types.contains(group.type()))) {
-                    groups.add(group);
-                }
-            }
+            groups.addAll(response.groups());
         }
         groups.sort((a, b) -> a.groupId().compareTo(b.groupId()));
         return new ListGroupsResponse(error, groups);
@@ -133,8 +165,8 @@ public final class GroupAdmin {
     public CompletionStage<List<ErrorCode>> deleteGroups(List<String> groupIds) {
         return Slices.map(
                 groupIds,
-                groupId -> runtime.submit(
-                        partitioner.partitionFor(groupId),
+                groupId -> requests.submit(
+                        groupId,
                         RequestSize.BASE_BYTES,
                         (shard, pendingRequest, now) -> shard.delete(groupId, pendingRequest, now),
                         error -> error));
@@ -144,10 +176,11 @@ public final class GroupAdmin {
      * Deletes the offsets of a deleted topic in all groups. Completes with NONE after all partitions have been updated.
      */
     public CompletionStage<ErrorCode> onTopicDeleted(String topic) {
-        List<CompletionStage<ErrorCode>> parts = runtime.submitToAll(
-                RequestSize.BASE_BYTES,
-                (shard, pendingRequest, now) -> shard.topicDeleted(topic, pendingRequest, now),
-                error -> error);
+        List<CompletionStage<ErrorCode>> parts = requests.runtime()
+                .submitToAll(
+                        RequestSize.BASE_BYTES,
+                        (shard, pendingRequest, now) -> shard.topicDeleted(topic, pendingRequest, now),
+                        error -> error);
         return Slices.gather(new ArrayList<>(), parts)
                 .thenApply(errors -> errors.stream()
                         .filter(error -> !error.isNone())

@@ -15,6 +15,7 @@ import io.splashdam.broker.coordinator.RequestSize;
 import io.splashdam.broker.coordinator.ShardLog;
 import io.splashdam.broker.coordinator.ShardPartitioner;
 import io.splashdam.broker.coordinator.ShardThread;
+import io.splashdam.broker.coordinator.SwapFile;
 import io.splashdam.broker.coordinator.TransactionWrite;
 import io.splashdam.broker.coordinator.group.classic.HeartbeatRequest;
 import io.splashdam.broker.coordinator.group.classic.JoinRequest;
@@ -68,6 +69,8 @@ public final class GroupCoordinator implements AutoCloseable {
     private final CoordinatorRuntime<GroupShard> runtime;
     private final ConsumerGroupConfig config;
     private final ShardPartitioner partitioner;
+    private final GroupRequests requests;
+    private final GroupSwap swap;
     private final GroupAdmin admin;
     private final Owner owner;
     private @Nullable ShardThread thread;
@@ -78,6 +81,7 @@ public final class GroupCoordinator implements AutoCloseable {
      * @param maxBatchBytes {@code max.message.bytes} of {@code __consumer_offsets}
      * @param random generates member ids; should be hard to predict
      * @param images returns the current cluster metadata; called by the coordinator's thread
+     * @param newSwapFile returns a file for the idle groups of a shard
      */
     public GroupCoordinator(
             GroupConfig config,
@@ -86,35 +90,41 @@ public final class GroupCoordinator implements AutoCloseable {
             RandomGenerator random,
             GroupListener listener,
             Supplier<ClusterImage> images,
-            Budgets budgets) {
+            Budgets budgets,
+            Supplier<SwapFile> newSwapFile) {
         CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(
                 config.pendingMaxBytes(), maxBatchBytes, CoordinatorRuntimeConfig.RELOAD_BACKOFF_MS);
         this.config = config.consumer();
         this.partitioner = partitioner;
         this.owner = Owner.NONE;
+        this.swap = new GroupSwap(budgets, newSwapFile, random, listener);
         this.runtime = new CoordinatorRuntime<>(
                 limits,
                 () -> new GroupShard(
-                        config, limits.maxDecisionBytes(), random, listener, images, GroupMemory.of(budgets)));
-        this.admin = new GroupAdmin(runtime, partitioner, this.config);
+                        config, limits.maxDecisionBytes(), random, listener, images, GroupMemory.of(budgets), swap));
+        this.requests = new GroupRequests(runtime, partitioner);
+        this.admin = new GroupAdmin(requests, swap, this.config);
     }
 
     /** Creates a view of a runtime, also for tests that inspect the shards. */
     GroupCoordinator(
             CoordinatorRuntime<GroupShard> runtime,
             ShardPartitioner partitioner,
+            GroupSwap swap,
             ConsumerGroupConfig config,
             Owner owner) {
         this.owner = owner;
         this.runtime = runtime;
         this.partitioner = partitioner;
         this.config = config;
-        this.admin = new GroupAdmin(runtime, partitioner, config);
+        this.swap = swap;
+        this.requests = new GroupRequests(runtime, partitioner);
+        this.admin = new GroupAdmin(requests, swap, config);
     }
 
     /** Returns a view for the requests of a client. The groups and offsets that they create count for its owner. */
     public GroupCoordinator onBehalfOf(Owner client) {
-        return new GroupCoordinator(runtime, partitioner, config, client);
+        return new GroupCoordinator(runtime, partitioner, swap, config, client);
     }
 
     private GroupShard claimMembers(GroupShard shard, String groupId, ClockReading now) {
@@ -214,8 +224,8 @@ public final class GroupCoordinator implements AutoCloseable {
         if (hasOverlongName(request)) {
             return refused(JoinResponse.failed(ErrorCode.INVALID_REQUEST, request.memberId()));
         }
-        return runtime.submit(
-                partitionFor(request.groupId()),
+        return requests.submit(
+                request.groupId(),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) ->
                         claimMembers(shard, request.groupId(), now).join(request, pendingRequest, now),
@@ -243,8 +253,8 @@ public final class GroupCoordinator implements AutoCloseable {
         if (request.groupId().isEmpty()) {
             return refused(SyncResponse.failed(ErrorCode.INVALID_GROUP_ID));
         }
-        return runtime.submit(
-                partitionFor(request.groupId()),
+        return requests.submit(
+                request.groupId(),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) ->
                         claimMembers(shard, request.groupId(), now).sync(request, pendingRequest, now),
@@ -271,8 +281,8 @@ public final class GroupCoordinator implements AutoCloseable {
         if (groupError != null) {
             return refused(ConsumerHeartbeatResponse.failed(groupError));
         }
-        return runtime.submit(
-                partitionFor(request.groupId()),
+        return requests.submit(
+                request.groupId(),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) ->
                         claimMembers(shard, request.groupId(), now).consumerHeartbeat(request, pendingRequest, now),
@@ -299,8 +309,8 @@ public final class GroupCoordinator implements AutoCloseable {
         if (groupError != null) {
             return refused(StreamsHeartbeatResponse.failed(groupError));
         }
-        return runtime.submit(
-                partitionFor(request.groupId()),
+        return requests.submit(
+                request.groupId(),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) ->
                         claimMembers(shard, request.groupId(), now).streamsHeartbeat(request, pendingRequest, now),
@@ -312,8 +322,8 @@ public final class GroupCoordinator implements AutoCloseable {
         if (request.groupId().isEmpty()) {
             return refused(ErrorCode.INVALID_GROUP_ID);
         }
-        return runtime.submit(
-                partitionFor(request.groupId()),
+        return requests.submit(
+                request.groupId(),
                 RequestSize.BASE_BYTES,
                 (shard, pendingRequest, now) -> shard.heartbeat(request, pendingRequest, now),
                 // While the group is being loaded, the member should continue as usual.
@@ -325,8 +335,8 @@ public final class GroupCoordinator implements AutoCloseable {
         if (request.groupId().isEmpty()) {
             return refused(LeaveResponse.failed(ErrorCode.INVALID_GROUP_ID));
         }
-        return runtime.submit(
-                partitionFor(request.groupId()),
+        return requests.submit(
+                request.groupId(),
                 RequestSize.BASE_BYTES + request.members().size() * RequestSize.ELEMENT_BYTES,
                 (shard, pendingRequest, now) -> shard.leave(request, pendingRequest, now),
                 LeaveResponse::failed);
@@ -340,8 +350,8 @@ public final class GroupCoordinator implements AutoCloseable {
         if (!RecordString.fits(request.groupId())) {
             return refused(CommitResponse.failed(ErrorCode.INVALID_GROUP_ID, count));
         }
-        return runtime.submit(
-                partitionFor(request.groupId()),
+        return requests.submit(
+                request.groupId(),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) ->
                         claimOffsets(shard, request.groupId(), now).commit(request, pendingRequest, now),
@@ -361,8 +371,8 @@ public final class GroupCoordinator implements AutoCloseable {
             return refused(CommitResponse.failed(ErrorCode.INVALID_GROUP_ID, count));
         }
         TransactionWrite.Pending transaction = new TransactionWrite.Pending(producerId, epoch);
-        return runtime.submit(
-                partitionFor(request.groupId()),
+        return requests.submit(
+                request.groupId(),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) -> isStillOpen.getAsBoolean()
                         ? claimOffsets(shard, request.groupId(), now)
@@ -385,8 +395,8 @@ public final class GroupCoordinator implements AutoCloseable {
         if (!RecordString.fits(request.groupId())) {
             return refused(CommitResponse.failed(ErrorCode.INVALID_GROUP_ID, count));
         }
-        return runtime.submit(
-                partitionFor(request.groupId()),
+        return requests.submit(
+                request.groupId(),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) -> claimOffsets(shard, request.groupId(), now)
                         .commitInTransaction(request, atomic, pendingRequest, now),
@@ -406,8 +416,8 @@ public final class GroupCoordinator implements AutoCloseable {
     public CompletionStage<FetchOffsetsResponse> fetchOffsets(FetchOffsetsRequest request) {
         List<OffsetKey> partitions = request.partitions();
         int count = partitions == null ? 0 : partitions.size();
-        return runtime.submit(
-                partitionFor(request.groupId()),
+        return requests.submit(
+                request.groupId(),
                 RequestSize.BASE_BYTES + count * RequestSize.ELEMENT_BYTES,
                 (shard, pendingRequest, now) -> shard.fetch(request, pendingRequest),
                 FetchOffsetsResponse::failed);
@@ -415,8 +425,8 @@ public final class GroupCoordinator implements AutoCloseable {
 
     /** Handles OffsetDelete. Offsets of topics that members of the group subscribe to are not deleted. */
     public CompletionStage<DeleteOffsetsResponse> deleteOffsets(String groupId, List<OffsetKey> partitions) {
-        return runtime.submit(
-                partitionFor(groupId),
+        return requests.submit(
+                groupId,
                 RequestSize.BASE_BYTES + partitions.size() * RequestSize.ELEMENT_BYTES,
                 (shard, pendingRequest, now) -> shard.deleteOffsets(groupId, partitions, pendingRequest, now),
                 error -> new DeleteOffsetsResponse(error, List.of()));

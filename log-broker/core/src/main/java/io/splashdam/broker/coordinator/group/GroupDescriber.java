@@ -14,13 +14,11 @@ import io.splashdam.broker.coordinator.group.offset.GroupStore;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroup;
 import io.splashdam.broker.limit.Owner;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Handles DescribeGroups, ConsumerGroupDescribe and ListGroups. */
@@ -131,33 +129,25 @@ final class GroupDescriber {
                 member.usesClassicProtocol());
     }
 
-    static ListGroupsResponse list(Collection<ClassicGroup> groups, GroupStore store, Function<String, Owner> owners) {
-        List<ListedGroup> listed = new ArrayList<>(groups.size());
-        for (ConsumerGroup group : store.consumerGroups()) {
-            listed.add(new ListedGroup(
-                    group.groupId(),
-                    ClassicGroup.CONSUMER_PROTOCOL_TYPE,
-                    group.state().kafkaName(),
-                    ListedGroup.CONSUMER,
-                    owners.apply(group.groupId())));
+    /** Lists a group that is in the store or among the classic groups. */
+    static ListedGroup listed(String groupId, @Nullable ClassicGroup classic, GroupStore store, Owner owner) {
+        ConsumerGroup consumers = store.consumerGroup(groupId);
+        StreamsGroup streams = store.streamsGroup(groupId);
+        if (consumers != null) {
+            String state = consumers.state().kafkaName();
+            return new ListedGroup(groupId, ClassicGroup.CONSUMER_PROTOCOL_TYPE, state, ListedGroup.CONSUMER, owner);
         }
-        for (StreamsGroup group : store.streamsGroups()) {
-            listed.add(new ListedGroup(
-                    group.groupId(),
-                    ListedGroup.STREAMS,
-                    group.state().kafkaName(),
-                    ListedGroup.STREAMS,
-                    owners.apply(group.groupId())));
+        if (streams != null) {
+            return new ListedGroup(
+                    groupId, ListedGroup.STREAMS, streams.state().kafkaName(), ListedGroup.STREAMS, owner);
         }
-        for (ClassicGroup group : groups) {
-            listed.add(new ListedGroup(
-                    group.groupId(),
-                    orEmpty(group.protocolType()),
-                    group.state().kafkaName(),
-                    ListedGroup.CLASSIC,
-                    owners.apply(group.groupId())));
+        if (classic != null) {
+            String state = classic.state().kafkaName();
+            return new ListedGroup(groupId, orEmpty(classic.protocolType()), state, ListedGroup.CLASSIC, owner);
         }
-        return new ListGroupsResponse(ErrorCode.NONE, listed);
+        GroupStore.Stored stored = store.group(groupId);
+        String protocolType = stored == null ? "" : stored.group().protocolType();
+        return new ListedGroup(groupId, protocolType, ListedGroup.EMPTY, ListedGroup.CLASSIC, owner);
     }
 
     private static String orEmpty(@Nullable String text) {

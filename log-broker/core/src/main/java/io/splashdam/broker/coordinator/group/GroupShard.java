@@ -36,6 +36,7 @@ import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.group.offset.GroupStore;
+import io.splashdam.broker.coordinator.group.offset.IdleGroup;
 import io.splashdam.broker.coordinator.group.offset.OffsetCommitRecords;
 import io.splashdam.broker.coordinator.group.offset.OffsetCommitter;
 import io.splashdam.broker.coordinator.group.offset.OffsetExpiry;
@@ -58,11 +59,16 @@ import java.util.random.RandomGenerator;
  * Holds the groups of one partition of {@code __consumer_offsets}. Passes each request to the class that handles the
  * protocol of its group.
  *
- * <p>Pure: it has no clock, file or thread. Owned by the thread that drives the runtime.
+ * <p>It has no clock or thread, and no file except that of its {@link IdleGroups}. Owned by the thread that drives the runtime.
  */
 public final class GroupShard implements CoordinatorShard {
     /** The maximum number of groups that one timer call handles, so that requests are not delayed. */
     private static final int MAX_GROUPS_PER_STEP = 256;
+
+    /** A step reads this many expired groups from the swap file. The pause keeps their tombstones from piling up. */
+    private static final int MAX_SWAPPED_PER_STEP = 16;
+
+    private static final long SWAPPED_STEP_MS = 10;
 
     private final GroupMemory memory;
     private final GroupStore store;
@@ -72,6 +78,8 @@ public final class GroupShard implements CoordinatorShard {
     private final ClassicGroups classics;
     private final ConsumerGroups consumers;
     private final StreamsGroups streams;
+    private final GroupSwap swap;
+    private final IdleGroups idle;
     private boolean isLoaded;
 
     /**
@@ -87,7 +95,8 @@ public final class GroupShard implements CoordinatorShard {
             RandomGenerator random,
             GroupListener listener,
             Supplier<ClusterImage> images,
-            GroupMemory memory) {
+            GroupMemory memory,
+            GroupSwap swap) {
         this.memory = memory;
         this.images = images;
         this.store = new GroupStore(memory);
@@ -95,17 +104,21 @@ public final class GroupShard implements CoordinatorShard {
         this.classics = new ClassicGroups(config, maxDecisionBytes, store, classicRebalance, random, memory.members());
         Map<String, ClassicGroup> groups = classics.byId();
         this.offsetCommitter = new OffsetCommitter(config, maxDecisionBytes, classicRebalance, store, memory.offsets());
-        this.expiry = new OffsetExpiry(config, listener, groups, store, memory);
+        this.expiry = new OffsetExpiry(config, listener, groups, store);
         this.consumers = new ConsumerGroups(
                 config, maxDecisionBytes, store, groups, classicRebalance, random, listener, images, memory.members());
         this.streams = new StreamsGroups(
                 config.streams(), maxDecisionBytes, store, groups, random, listener, images, memory.members());
+        this.swap = swap;
+        this.idle = new IdleGroups(store, memory, classics, consumers, expiry, swap.newSwappedGroups());
+        swap.add(idle);
     }
 
     // ---- the log
 
     @Override
     public void replay(CoordinatorRecord record, ClockReading now) {
+        prepareLoaded(record, now);
         String groupId = store.replay(record, now);
         if (groupId == null) {
             return;
@@ -122,6 +135,7 @@ public final class GroupShard implements CoordinatorShard {
 
     @Override
     public void replayPending(CoordinatorRecord record, long producerId, short epoch, ClockReading now) {
+        prepareLoaded(record, now);
         String groupId = store.replayPending(record, producerId, epoch, now);
         if (groupId == null) {
             return;
@@ -129,6 +143,24 @@ public final class GroupShard implements CoordinatorShard {
         restoreOwner(groupId, record);
         if (store.epochGroup(groupId) == null) {
             classics.getOrCreate(groupId);
+        }
+    }
+
+    /** Does for a record in the log what {@link #prepare} does for a request, so that a load needs no more heap. */
+    private void prepareLoaded(CoordinatorRecord record, ClockReading now) {
+        if (isLoaded) {
+            return;
+        }
+        if (!swap.makeRoomIfGrown(now.nowMs())) {
+            throw new IllegalStateException(
+                    "Expected disk space for the idle groups, but their file cannot be written");
+        }
+        String groupId = idle.swapped().count() == 0 ? null : GroupStore.groupIdOf(record);
+        IdleGroup swapped = groupId == null || store.contains(groupId)
+                ? null
+                : idle.swapped().take(groupId);
+        if (swapped != null) {
+            idle.swapIn(swapped, false);
         }
     }
 
@@ -158,6 +190,8 @@ public final class GroupShard implements CoordinatorShard {
     public void onUnloaded() {
         memory.members().close();
         memory.offsets().close();
+        swap.remove(idle);
+        idle.swapped().close();
     }
 
     @Override
@@ -168,10 +202,28 @@ public final class GroupShard implements CoordinatorShard {
         consumers.onLoaded(now);
         streams.onLoaded(now);
         expiry.start(now);
-        if (images.get().isCluster()) {
-            DeletedTopics.deleteMissedOffsets(store, images.get(), decisionBuilder);
+        ClusterImage image = images.get();
+        for (String groupId : store.groupsWithOffsets()) {
+            DeletedTopics.deleteMissedOffsets(groupId, store, image, decisionBuilder);
         }
         return decisionBuilder.decision();
+    }
+
+    /** Makes room for a request, and swaps its group in. The decision must be applied before the request is handled. */
+    Decision prepare(String groupId, ClockReading now) {
+        swap.makeRoomIfGrown(now.nowMs());
+        IdleGroup swapped = store.contains(groupId) ? null : idle.swapped().take(groupId);
+        if (swapped == null) {
+            return Decision.EMPTY;
+        }
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        swapIn(swapped, decisionBuilder);
+        return decisionBuilder.decision();
+    }
+
+    private void swapIn(IdleGroup swapped, DecisionBuilder decisionBuilder) {
+        idle.swapIn(swapped, true);
+        DeletedTopics.deleteMissedOffsets(swapped.groupId(), store, images.get(), decisionBuilder);
     }
 
     // ---- members
@@ -330,7 +382,7 @@ public final class GroupShard implements CoordinatorShard {
         return decisionBuilder.decision();
     }
 
-    /** Deletes the offsets of a deleted topic in all groups. */
+    /** Deletes the offsets of a deleted topic in all groups. A swapped group loses them when it is swapped in. */
     Decision topicDeleted(String topic, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         DeletedTopics.deleteOffsets(topic, store, images.get(), decisionBuilder);
@@ -378,14 +430,37 @@ public final class GroupShard implements CoordinatorShard {
         return classics.get(groupId) != null || store.epochGroup(groupId) != null;
     }
 
+    /** Lists the groups that are not swapped out. */
     Decision list(PendingRequest<ListGroupsResponse> pendingRequest) {
-        return Decision.respond(
-                pendingRequest, GroupDescriber.list(classics.byId().values(), store, this::ownerOfGroup));
+        return Decision.respond(pendingRequest, new ListGroupsResponse(ErrorCode.NONE, listed(groupId -> true)));
     }
 
-    private Owner ownerOfGroup(String groupId) {
-        Owner ofOffsets = memory.offsets().ownerOf(groupId);
-        return ofOffsets.isNone() ? memory.members().ownerOf(groupId) : ofOffsets;
+    /** Lists all groups in a range of buckets. The bucket of a group does not change when it is swapped. */
+    Decision list(int fromBucket, int toBucket, PendingRequest<ListGroupsResponse> pendingRequest) {
+        List<ListedGroup> groups = listed(groupId -> {
+            int bucket = idle.swapped().bucketOf(groupId);
+            return bucket >= fromBucket && bucket < toBucket;
+        });
+        for (int bucket = fromBucket; bucket < toBucket; bucket++) {
+            idle.swapped()
+                    .forEach(
+                            bucket,
+                            each -> groups.add(new ListedGroup(
+                                    each.groupId(),
+                                    each.protocolType(),
+                                    ListedGroup.EMPTY,
+                                    each.type(),
+                                    each.owner())));
+        }
+        return Decision.respond(pendingRequest, new ListGroupsResponse(ErrorCode.NONE, groups));
+    }
+
+    private List<ListedGroup> listed(Predicate<String> isWanted) {
+        List<ListedGroup> groups = new ArrayList<>();
+        for (String groupId : expiry.groupIds(isWanted)) {
+            groups.add(GroupDescriber.listed(groupId, classics.get(groupId), store, memory.ownerOf(groupId)));
+        }
+        return groups;
     }
 
     // ---- timers
@@ -393,8 +468,7 @@ public final class GroupShard implements CoordinatorShard {
     @Override
     public long nextDeadlineMs() {
         long nextMs = Math.min(classics.wakeUps().nextMs(), expiry.nextCheckMs());
-        nextMs = Math.min(nextMs, Math.min(consumers.nextDeadlineMs(), streams.nextDeadlineMs()));
-        return expiry.isEarlyExpiryDue() ? Long.MIN_VALUE : nextMs;
+        return Math.min(nextMs, Math.min(consumers.nextDeadlineMs(), streams.nextDeadlineMs()));
     }
 
     @Override
@@ -402,17 +476,42 @@ public final class GroupShard implements CoordinatorShard {
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         memory.members().forgetEmptied();
         memory.offsets().forgetEmptied();
-        if (expiry.expireEarly(decisionBuilder)) {
+        boolean isCheckDue = expiry.nextCheckMs() <= now.nowMs();
+        if (isCheckDue && expiry.isBetweenChecks() && expireSwapped(decisionBuilder)) {
             // The other timers must see the deletions, and stay due.
             return decisionBuilder.decision();
         }
         classics.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         consumers.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         streams.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
-        if (expiry.nextCheckMs() <= now.nowMs()) {
+        if (isCheckDue) {
             expiry.check(decisionBuilder);
         }
         return decisionBuilder.decision();
+    }
+
+    /** Begins a check for expired offsets with the swapped groups. Returns false if none of them is left to check. */
+    private boolean expireSwapped(DecisionBuilder decisionBuilder) {
+        long nowMs = decisionBuilder.nowMs();
+        swap.makeRoomIfGrown(nowMs);
+        int count = 0;
+        for (;
+                count < MAX_SWAPPED_PER_STEP && decisionBuilder.recordCount() < OffsetExpiry.MAX_TOMBSTONES_PER_STEP;
+                count++) {
+            IdleGroup swapped = idle.swapped().takeExpired(nowMs);
+            if (swapped == null) {
+                break;
+            }
+            swapIn(swapped, decisionBuilder);
+            expiry.check(swapped.groupId(), decisionBuilder);
+        }
+        if (count == 0) {
+            // Groups also become idle while nothing grows.
+            swap.makeRoom(nowMs);
+        } else {
+            expiry.continueAt(nowMs + SWAPPED_STEP_MS);
+        }
+        return count > 0;
     }
 
     GroupMemory memory() {

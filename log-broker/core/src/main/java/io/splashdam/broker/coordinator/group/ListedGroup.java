@@ -21,6 +21,9 @@ public record ListedGroup(String groupId, String protocolType, String state, Str
     /** The type, and also the protocol type, of groups with the streams protocol (KIP-1071). */
     public static final String STREAMS = "streams";
 
+    /** The state of a group without members, in all protocols. */
+    static final String EMPTY = "Empty";
+
     /** Returns the name of the state in the filter of ListGroups, in lower case. */
     String stateInFilter() {
         return state.equals(StreamsGroupState.NOT_READY.kafkaName()) ? "not_ready" : state.toLowerCase(Locale.ROOT);

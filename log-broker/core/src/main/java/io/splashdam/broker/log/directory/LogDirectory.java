@@ -189,6 +189,11 @@ public final class LogDirectory implements AutoCloseable {
         return disk;
     }
 
+    /** Returns the free space that records and other growing files must leave on the disk. */
+    public long keptBytes() {
+        return config.isReplicated() ? Headroom.of(disk, config).keptBytes() : 0;
+    }
+
     /** Returns what the previous process has left. Must be called before {@link #recover}, which changes that. */
     public LastRun lastRun() throws IOException {
         if (lastRun == null) {

@@ -35,6 +35,11 @@ public final class Headroom {
         return new Headroom(disk::usableBytes, METADATA_BYTES + config.journalFileBytes());
     }
 
+    /** Returns how many bytes must stay free. */
+    public long keptBytes() {
+        return keptBytes;
+    }
+
     /** Returns how many bytes records may still use. */
     long spareBytes() {
         return usableBytes.getAsLong() - keptBytes;

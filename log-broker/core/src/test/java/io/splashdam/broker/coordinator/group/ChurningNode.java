@@ -8,13 +8,17 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.GroupListener;
+import io.splashdam.broker.coordinator.LogReplay;
 import io.splashdam.broker.coordinator.MemoryShardLog;
 import io.splashdam.broker.coordinator.ShardPartitioner;
+import io.splashdam.broker.coordinator.SwapFile;
 import io.splashdam.broker.coordinator.assignor.Assignment;
 import io.splashdam.broker.coordinator.group.classic.LeaveRequest;
 import io.splashdam.broker.coordinator.group.consumer.ConsumerHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
+import io.splashdam.broker.coordinator.group.offset.GroupStore;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.broker.coordinator.transaction.EndTransactionRequest;
 import io.splashdam.broker.coordinator.transaction.InitProducerRequest;
@@ -27,13 +31,16 @@ import io.splashdam.broker.producer.ProducerStates;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.EndTransactionMarker;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** The coordinators and the producers of four partitions, with a log in memory and a simulated clock. */
 final class ChurningNode {
@@ -44,11 +51,13 @@ final class ChurningNode {
     final ProducerStates[] partitions = new ProducerStates[4];
     Budgets budgets;
     long nowMs;
+    ClusterImage image = ClusterImage.empty("c", 1);
+    Supplier<SwapFile> swapFiles = GroupCoordinatorFixture::swapFile;
+    GroupCoordinator groups;
 
     private final MemoryShardLog groupLog = new MemoryShardLog(SHARDS);
     private final MemoryShardLog transactionLog = new MemoryShardLog(SHARDS);
     private final SplittableRandom random = new SplittableRandom(1);
-    private GroupCoordinator groups;
     private TransactionCoordinator transactions;
     private long nextProducerId;
     private long nextOffset;
@@ -62,11 +71,24 @@ final class ChurningNode {
     /** Keeps only the compacted logs and the snapshots, like a restart or a failover. */
     void restart() throws Exception {
         compact();
+        restartWithWholeLogs();
+    }
+
+    void restartWithWholeLogs() throws Exception {
+        if (groups != null) {
+            groups.close();
+        }
         budgets = config.newBudgets(shortage -> {});
         ShardPartitioner partitioner = ShardPartitioner.of(SHARDS);
-        ClusterImage image = ClusterImage.empty("c", 1);
         groups = new GroupCoordinator(
-                config.group(), partitioner, 1_000_000, random, GroupListener.NONE, () -> image, budgets);
+                config.group(),
+                partitioner,
+                1_000_000,
+                random,
+                GroupListener.NONE,
+                () -> image,
+                budgets,
+                () -> swapFiles.get());
         transactions = new TransactionCoordinator(
                 config.transaction(),
                 partitioner,
@@ -116,7 +138,7 @@ final class ChurningNode {
         }
     }
 
-    private <R> R answer(CompletionStage<R> request) {
+    <R> R answer(CompletionStage<R> request) {
         run();
         return request.toCompletableFuture().getNow(null);
     }
@@ -164,6 +186,41 @@ final class ChurningNode {
         return !answer(groups.fetchOffsets(FetchOffsetsRequest.of(groupId, null)))
                 .offsets()
                 .isEmpty();
+    }
+
+    List<ListedGroup> list() {
+        List<ListedGroup> listed = new ArrayList<>();
+        assertThat(answer(groups.admin().listGroups(Set.of(), Set.of(), page -> {
+                    listed.addAll(page);
+                    return NONE;
+                })))
+                .isEqualTo(NONE);
+        return listed;
+    }
+
+    /** Returns what the log says about the groups, without using the coordinator. */
+    GroupStore stored() throws IOException {
+        GroupStore store = new GroupStore();
+        ClockReading now = new ClockReading(nowMs, wallMs());
+        for (int shard = 0; shard < SHARDS; shard++) {
+            groupLog.load(shard, new LogReplay() {
+                @Override
+                public void onRecord(CoordinatorRecord record) {
+                    store.replay(record, now);
+                }
+
+                @Override
+                public void onPendingRecord(CoordinatorRecord record, long producerId, short epoch) {
+                    store.replayPending(record, producerId, epoch, now);
+                }
+
+                @Override
+                public void onEndMarker(long producerId, short epoch, boolean isCommit) {
+                    store.replayEnd(producerId, isCommit);
+                }
+            });
+        }
+        return store;
     }
 
     void joinAndLeaveClassic(Owner owner, String groupId) {

@@ -110,7 +110,8 @@ final class ClassicProtocolAgainstKafka {
                 scriptedIds(),
                 GroupListener.NONE,
                 () -> ClusterImage.empty("cluster", 1),
-                GroupMemory.unlimited());
+                GroupMemory.unlimited(),
+                GroupCoordinatorFixture.noSwap());
         apply(ours.onLoaded(now()));
         for (int group = 0; group < GROUPS; group++) {
             commit("group-" + group, "", null, -1);

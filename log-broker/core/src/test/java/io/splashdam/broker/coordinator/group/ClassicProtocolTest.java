@@ -19,6 +19,7 @@ import io.splashdam.broker.coordinator.group.classic.LeaveResponse;
 import io.splashdam.broker.coordinator.group.classic.MemberProtocol;
 import io.splashdam.broker.coordinator.group.classic.SyncResponse;
 import io.splashdam.broker.coordinator.group.offset.GroupStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -264,8 +265,9 @@ class ClassicProtocolTest {
         small.advance(GroupCoordinatorFixture.SESSION_TIMEOUT_MS + 1);
         assertThat(small.budgets.members().used()).as("two empty groups").isLessThan(2_200);
         GroupCoordinatorFixture.Joining third = small.joinNew("g3");
-        assertThat(answer(small.sync("g3", third.joined(), third.memberId() + "=" + "a".repeat(1_000)))
+        assertThat(answer(small.sync("g3", third.joined(), third.memberId() + "=" + "a".repeat(2_000)))
                         .error())
+                .as("too large even if the empty groups are swapped out")
                 .isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
     }
 
@@ -319,9 +321,12 @@ class ClassicProtocolTest {
     }
 
     private List<String> listed(Set<String> states, Set<String> types) {
-        return answer(world.send(world.coordinator.admin().listGroups(states, types))).groups().stream()
-                .map(ListedGroup::groupId)
-                .toList();
+        List<ListedGroup> listed = new ArrayList<>();
+        answer(world.send(world.coordinator.admin().listGroups(states, types, page -> {
+            listed.addAll(page);
+            return ErrorCode.NONE;
+        })));
+        return listed.stream().map(ListedGroup::groupId).toList();
     }
 
     @Test

@@ -120,7 +120,6 @@ class ConsumerProtocolAgainstKafkaTest {
                     base.offsetMetadataMaxBytes(),
                     base.offsetsRetentionMs(),
                     base.offsetsRetentionCheckIntervalMs(),
-                    base.offsetsEarlyExpiryMs(),
                     base.offsetsTopicPartitions(),
                     base.offsetsTopicSegmentBytes(),
                     consumer,
@@ -131,7 +130,8 @@ class ConsumerProtocolAgainstKafkaTest {
                     new SplittableRandom(seed),
                     GroupListener.NONE,
                     () -> topics,
-                    GroupMemory.unlimited());
+                    GroupMemory.unlimited(),
+                    GroupCoordinatorFixture.noSwap());
             apply(ours.onLoaded(now()));
             for (int i = 0; i < 7; i++) {
                 clients.add(new Client(i));

@@ -18,15 +18,14 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Programs leave transactional ids, groups and producers behind, on a broker with a fifth of the default heap (ADR 107). */
+/** Programs leave transactional ids and producers behind, on a broker with a fifth of the default heap (ADR 107). */
 class EarlyExpiryTest {
     private static final Owner ALICE = Owner.named("User:alice");
     private static final Owner EVE = Owner.named("User:eve");
     private static final long MINUTE_MS = 60_000;
     private static final long HOUR_MS = 60 * MINUTE_MS;
-    private static final Map<String, String> EXPIRING = Map.of("offsets.early.expiry.ms", "" + HOUR_MS);
 
-    private ChurningNode node = new ChurningNode(DefaultHeap.dividedBy(5, EXPIRING));
+    private ChurningNode node = new ChurningNode(DefaultHeap.dividedBy(5));
     private final Random random = new Random(1);
     private int checkpoint;
     private int groups;
@@ -63,88 +62,6 @@ class EarlyExpiryTest {
         assertThat(node.add("job2-0-1", any)).isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
         assertThat(node.commit("job2-0-1", any)).isEqualTo(ErrorCode.PRODUCER_FENCED);
         assertThat(node.commit("other-1", any)).isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
-    }
-
-    @Test
-    void throwawayGroupsDisplaceOnlyEachOther() throws Exception {
-        List<String> kept = new ArrayList<>(List.of("g-real", "g-1", "billing", "g-2", "g-3"));
-        node.commitOffset(ALICE, "g-1");
-        node.pass(HOUR_MS);
-        kept.subList(0, 4).forEach(groupId -> node.commitOffset(ALICE, groupId));
-        node.heartbeat(ALICE, "g-2", 0);
-        node.commitOffset(EVE, "g-3");
-        for (int i = 0; i < 600; i++) {
-            kept.add("tenant-" + i);
-            node.commitOffset(ALICE, "tenant-" + i);
-        }
-        node.restart();
-
-        for (int i = 4; i < 5_000; i++) {
-            node.nowMs += 10_000;
-            node.heartbeat(ALICE, "g-2", 0);
-            assertThat(node.commitOffset(ALICE, "g-" + i)).isEqualTo(NONE);
-        }
-
-        node.restart();
-        assertThat(kept).allMatch(node::hasOffset);
-        assertThat(node.hasOffset("g-4")).isFalse();
-        assertThat(node.hasOffset("g-4000")).isTrue();
-    }
-
-    @Test
-    void groupsKeepTheirOffsetsForAnHourAndFurtherOnesAreRefused() {
-        int admitted = 0;
-        while (admitted < 10_000 && node.commitOffset(ALICE, "device-" + admitted) == NONE) {
-            node.nowMs++;
-            admitted++;
-        }
-
-        assertThat(admitted).isLessThan(10_000);
-        assertThat(node.hasOffset("device-0")).isTrue();
-
-        node.pass(HOUR_MS);
-        for (int tries = 0; tries < 1_000 && node.commitOffset(ALICE, "device-" + admitted) != NONE; tries++) {
-            node.pass(MINUTE_MS);
-        }
-        assertThat(node.hasOffset("device-" + admitted))
-                .as("room returns by itself")
-                .isTrue();
-    }
-
-    @Test
-    void byDefaultNoGroupLosesItsOffsetsEarly() throws Exception {
-        node = new ChurningNode(DefaultHeap.dividedBy(5));
-        List<String> admitted = new ArrayList<>();
-        for (int i = 0; i < 5_000; i++) {
-            node.nowMs += 10_000;
-            if (node.commitOffset(ALICE, "device-" + i) == NONE) {
-                admitted.add("device-" + i);
-            }
-        }
-
-        assertThat(admitted).hasSizeBetween(1_000, 4_999).allMatch(node::hasOffset);
-    }
-
-    @Test
-    void groupsDoNotGiveWayToOtherKindsOfState() {
-        node.budgets.total().newLedger().add(Owner.NONE, node.budgets.total().limit() / 2);
-
-        for (int i = 0; i < 1_000; i++) {
-            node.nowMs++;
-            assertThat(node.commitOffset(ALICE, "tenant-" + i)).isEqualTo(NONE);
-        }
-
-        assertThat(node.hasOffset("tenant-0")).isTrue();
-    }
-
-    @Test
-    void groupsOfBothProtocolsExpireEarlyWithAndWithoutOffsets() {
-        for (int i = 0; i < 4_000; i++) {
-            node.nowMs += 5_000;
-            throwAwayAGroup();
-        }
-
-        assertThat(node.budgets.members().refusals()).isZero();
     }
 
     @Test
@@ -212,8 +129,10 @@ class EarlyExpiryTest {
     @Test
     @Tag("soak")
     void defaultHeapSufficesBeyondAllExpirationTimes() throws Exception {
-        node = new ChurningNode(DefaultHeap.dividedBy(1, EXPIRING));
+        node = new ChurningNode(DefaultHeap.dividedBy(1));
         for (int day = 0; day < Integer.getInteger("churn.days", 8); day++) {
+            assertThat(node.commitOffset(ALICE, "once-" + day)).isEqualTo(NONE);
+            assertThat(day < 6 || node.hasOffset("once-" + (day - 6))).isTrue();
             // The group is stopped from Friday to Monday.
             assertThat(day == 0 || node.hasOffset("billing")).isTrue();
             if (day % 7 < 5) {
@@ -227,8 +146,8 @@ class EarlyExpiryTest {
             }
             node.restart();
             System.out.printf(
-                    "day %d: %d of %d bytes%n",
-                    day, node.budgets.total().used(), node.budgets.total().limit());
+                    "day %d: %d swapped groups, %d of %d bytes%n",
+                    day, node.groups.admin().swappedGroups(), node.budgets.total().used(), node.budgets.total().limit());
         }
     }
 
@@ -266,8 +185,6 @@ class EarlyExpiryTest {
             node.heartbeat(ALICE, groupId, 0);
             node.heartbeat(ALICE, groupId, -1);
         }
-        if (random.nextInt(4) > 0) {
-            assertThat(node.commitOffset(ALICE, groupId)).isEqualTo(NONE);
-        }
+        assertThat(node.commitOffset(ALICE, groupId)).isEqualTo(NONE);
     }
 }

@@ -19,6 +19,7 @@ import io.splashdam.broker.coordinator.MemoryShardLog;
 import io.splashdam.broker.coordinator.SchemaWriter;
 import io.splashdam.broker.coordinator.ShardLog;
 import io.splashdam.broker.coordinator.ShardPartitioner;
+import io.splashdam.broker.coordinator.SwapFile;
 import io.splashdam.broker.coordinator.TransactionWrite;
 import io.splashdam.broker.coordinator.group.classic.HeartbeatRequest;
 import io.splashdam.broker.coordinator.group.classic.JoinRequest;
@@ -38,6 +39,7 @@ import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse.FetchedOffset;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.log.disk.MemoryDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -126,6 +128,7 @@ public final class GroupCoordinatorFixture {
         SplittableRandom random = new SplittableRandom(seed);
         budgets = BrokerConfig.of(settings).newBudgets(refusal -> {});
         CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(config.pendingMaxBytes(), maxBatchBytes, 1_000);
+        GroupSwap swap = new GroupSwap(budgets, GroupCoordinatorFixture::swapFile, random, GroupListener.NONE);
         coordinator = new GroupCoordinator(
                 new CoordinatorRuntime<>(limits, () -> {
                     GroupShard shard = new GroupShard(
@@ -134,11 +137,13 @@ public final class GroupCoordinatorFixture {
                             random,
                             GroupListener.NONE,
                             () -> this.image,
-                            GroupMemory.of(budgets));
+                            GroupMemory.of(budgets),
+                            swap);
                     shards.add(shard);
                     return shard;
                 }),
                 ShardPartitioner.of(partitions),
+                swap,
                 config.consumer(),
                 Owner.NONE);
         for (int partition = 0; partition < partitions; partition++) {
@@ -151,6 +156,15 @@ public final class GroupCoordinatorFixture {
         return new GroupCoordinatorFixture(Map.of("group.coordinator.members.max.bytes", String.valueOf(bytes)));
     }
 
+    public static SwapFile swapFile() {
+        return new SwapFile(new MemoryDisk(), 0);
+    }
+
+    static GroupSwap noSwap() {
+        return new GroupSwap(
+                Budgets.unlimited(), GroupCoordinatorFixture::swapFile, new SplittableRandom(1), GroupListener.NONE);
+    }
+
     static GroupConfig config(int initialRebalanceDelayMs, int maxSize) {
         return new GroupConfig(
                 6_000,
@@ -161,7 +175,6 @@ public final class GroupCoordinatorFixture {
                 4_096,
                 7L * 24 * 3_600_000,
                 600_000,
-                3_600_000,
                 1,
                 1 << 20,
                 consumerConfig(),
@@ -384,7 +397,8 @@ public final class GroupCoordinatorFixture {
                 new SplittableRandom(1),
                 GroupListener.NONE,
                 () -> this.image,
-                GroupMemory.unlimited());
+                GroupMemory.unlimited(),
+                noSwap());
         for (CoordinatorRecord record : log.records(partition)) {
             fresh.replay(record, new ClockReading(nowMs, wallMs));
         }

@@ -87,7 +87,14 @@ final class StreamsCoordinators {
 
     private void load(List<CoordinatorRecord> forUs, List<CoordinatorRecord> forKafka) {
         kafka = new KafkaGroupCoordinator(kafkasSettings, nowMs, image, forKafka);
-        ours = new GroupShard(config, 1_000_000, random, GroupListener.NONE, () -> image, GroupMemory.unlimited());
+        ours = new GroupShard(
+                config,
+                1_000_000,
+                random,
+                GroupListener.NONE,
+                () -> image,
+                GroupMemory.unlimited(),
+                GroupCoordinatorFixture.noSwap());
         log = new ArrayList<>(forUs);
         log.forEach(record -> ours.replay(record, now()));
         apply(ours.onLoaded(now()));

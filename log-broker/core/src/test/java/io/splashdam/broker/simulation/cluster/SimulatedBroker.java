@@ -7,6 +7,7 @@ import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.coordinator.GroupListener;
+import io.splashdam.broker.coordinator.group.GroupCoordinatorFixture;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
@@ -73,7 +74,8 @@ final class SimulatedBroker {
                 time.random(),
                 () -> CompletableFuture.completedFuture(cluster.nextId()),
                 GroupListener.NONE,
-                Budgets.unlimited());
+                Budgets.unlimited(),
+                GroupCoordinatorFixture::swapFile);
         coordinators = Coordinators.ofCluster(components, peers);
         IsrChannel controller = cluster.observed(machine.session());
         replication = new SimulatedReplication(

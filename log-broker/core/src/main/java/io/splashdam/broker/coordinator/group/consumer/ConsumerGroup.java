@@ -250,6 +250,18 @@ public final class ConsumerGroup implements EpochGroup {
         return ConsumerGroupRecords.groupTombstones(this);
     }
 
+    @Override
+    public boolean isIdle() {
+        return members.isEmpty() && targets.isEmpty() && resolvedRegexes.isEmpty() && !hasPartitionMetadata;
+    }
+
+    @Override
+    public List<CoordinatorRecord> recordsOfIdle() {
+        return List.of(
+                ConsumerGroupRecords.group(groupId, epoch, metadataHash),
+                ConsumerGroupRecords.target(groupId, assignmentEpoch, assignmentTimestampMs));
+    }
+
     SortedSet<String> regexes() {
         SortedSet<String> regexes = new TreeSet<>();
         for (ConsumerMember member : members.values()) {

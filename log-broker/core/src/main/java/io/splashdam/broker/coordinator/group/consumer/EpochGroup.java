@@ -50,4 +50,10 @@ public interface EpochGroup {
 
     /** Returns the tombstones that delete the group, but not its offsets. */
     List<CoordinatorRecord> tombstones();
+
+    /** Returns whether nothing of any member is left, so that {@link #recordsOfIdle} describe the whole group. */
+    boolean isIdle();
+
+    /** Returns the records whose replay restores an idle group, but not its offsets. */
+    List<CoordinatorRecord> recordsOfIdle();
 }

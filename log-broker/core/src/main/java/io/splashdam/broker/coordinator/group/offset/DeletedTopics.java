@@ -23,19 +23,21 @@ public final class DeletedTopics {
     }
 
     /**
-     * Deletes the offsets of topics that were deleted while the groups had no coordinator.
+     * Deletes the offsets of topics that were deleted while a group had no coordinator or was swapped out.
      *
      * @param image must contain the election of this coordinator, and therefore all topics that earlier ones knew
      */
-    public static void deleteMissedOffsets(GroupStore store, ClusterImage image, DecisionBuilder decision) {
-        for (String groupId : store.groupsWithOffsets()) {
-            store.offsets(groupId)
-                    .forEach((topic, partitions) -> partitions.forEach((partition, stored) -> {
-                        TopicImage current = image.topic(topic);
-                        if (current == null || !stored.offset().belongsTo(current.id())) {
-                            decision.append(OffsetCommitRecords.tombstone(groupId, topic, partition));
-                        }
-                    }));
-        }
+    public static void deleteMissedOffsets(
+            String groupId, GroupStore store, ClusterImage image, DecisionBuilder decision) {
+        store.offsets(groupId)
+                .forEach((topic, partitions) -> partitions.forEach((partition, stored) -> {
+                    TopicImage current = image.topic(topic);
+                    boolean isDeleted = image.isCluster()
+                            ? current == null || !stored.offset().belongsTo(current.id())
+                            : image.isDeleted(stored.offset().topicId());
+                    if (isDeleted) {
+                        decision.append(OffsetCommitRecords.tombstone(groupId, topic, partition));
+                    }
+                }));
     }
 }

@@ -9,22 +9,27 @@ import io.splashdam.broker.coordinator.group.classic.StoredGroup;
 import io.splashdam.broker.coordinator.group.consumer.ConsumerGroup;
 import io.splashdam.broker.coordinator.group.consumer.ConsumerGroupRecords;
 import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
+import io.splashdam.broker.coordinator.group.offset.IdleGroup.TimedRecord;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroup;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroupRecords;
+import io.splashdam.broker.limit.KeyedLedger;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the content of one partition of {@code __consumer_offsets}: the last value of each key. Only the replay methods
- * change it.
+ * change it, except that idle groups can be moved to {@link SwappedGroups}.
  *
  * <p>Owned by the shard. Each wall-clock time from a record is also converted to the monotonic clock, so that retention
  * does not depend on changes of the system time.
@@ -96,6 +101,17 @@ public final class GroupStore {
             return replayConsumerGroup(version, key, record.value());
         }
         return StreamsGroupRecords.isOneOf(version) ? replayStreamsGroup(version, key, record.value()) : null;
+    }
+
+    /** Returns the id of a record's group, or null if the type of the record is unknown. */
+    public static @Nullable String groupIdOf(CoordinatorRecord record) {
+        SchemaReader key = new SchemaReader(record.key());
+        short version = key.int16();
+        boolean isKnown =
+                version >= OffsetCommitRecords.OLDEST_KEY_VERSION && version <= GroupMetadataRecords.KEY_VERSION
+                        || ConsumerGroupRecords.isOneOf(version)
+                        || StreamsGroupRecords.isOneOf(version);
+        return isKnown ? key.string() : null;
     }
 
     private String replayStreamsGroup(short type, SchemaReader key, byte @Nullable [] value) {
@@ -306,6 +322,66 @@ public final class GroupStore {
                 || consumerGroups.containsKey(groupId)
                 || streamsGroups.containsKey(groupId)
                 || pending.hasGroup(groupId);
+    }
+
+    /**
+     * Returns whether a group has neither members nor offsets in an open transaction. Its offsets must also have topic
+     * ids, which show later whether their topics were deleted in the meantime.
+     */
+    public boolean isIdle(String groupId) {
+        Stored classic = groups.get(groupId);
+        return (classic == null || classic.group().members().isEmpty())
+                && epochGroups(groupId).allMatch(EpochGroup::isIdle)
+                && !pending.hasGroup(groupId)
+                && allOffsets(groupId).noneMatch(each -> each.offset().topicId().equals(CommittedOffset.NO_TOPIC_ID));
+    }
+
+    /** While a compacted log is replayed, a group can have the records of several protocols. */
+    private Stream<EpochGroup> epochGroups(String groupId) {
+        return Stream.<EpochGroup>concat(
+                Stream.ofNullable(consumerGroups.get(groupId)), Stream.ofNullable(streamsGroups.get(groupId)));
+    }
+
+    Stream<StoredOffset> allOffsets(String groupId) {
+        return offsets(groupId).values().stream().flatMap(partitions -> partitions.values().stream());
+    }
+
+    /** Returns the wall-clock time of the last commit or change of a classic group's state; 0 if there is none. */
+    public long lastUseMs(String groupId) {
+        Stored classic = groups.get(groupId);
+        return allOffsets(groupId)
+                .mapToLong(each -> each.offset().commitTimestampMs())
+                .reduce(classic == null ? 0 : classic.group().stateTimestampMs(), Math::max);
+    }
+
+    /** Returns the records whose replay restores an idle group. */
+    public List<TimedRecord> recordsOfIdle(String groupId) {
+        List<TimedRecord> records = new ArrayList<>();
+        Stored classic = groups.get(groupId);
+        if (classic != null) {
+            records.add(new TimedRecord(GroupMetadataRecords.metadata(groupId, classic.group()), classic.sinceMs()));
+        }
+        epochGroups(groupId)
+                .forEach(group -> group.recordsOfIdle().forEach(record -> records.add(new TimedRecord(record, 0))));
+        offsets(groupId)
+                .forEach((topic, partitions) -> partitions.forEach((partition, stored) -> {
+                    var key = new OffsetCommitRecords.Key(groupId, topic, partition);
+                    records.add(
+                            new TimedRecord(OffsetCommitRecords.commit(key, stored.offset()), stored.committedAtMs()));
+                }));
+        return records;
+    }
+
+    /** Removes an idle group, which stays in the log. */
+    public void removeIdle(String groupId) {
+        groups.remove(groupId);
+        consumerGroups.remove(groupId);
+        streamsGroups.remove(groupId);
+        offsets.remove(groupId);
+        for (KeyedLedger ledger : List.of(memory.members(), memory.offsets())) {
+            ledger.add(groupId, -ledger.bytesOf(groupId));
+            ledger.forgetEmptied();
+        }
     }
 
     /** Returns the whole content in a form that tests can compare. It does not include monotonic times. */

@@ -4,22 +4,20 @@ import io.splashdam.broker.config.GroupConfig;
 import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.DecisionBuilder;
 import io.splashdam.broker.coordinator.GroupListener;
-import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
 import io.splashdam.broker.coordinator.group.classic.GroupMetadataRecords;
 import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
 import io.splashdam.broker.coordinator.group.offset.GroupStore.StoredOffset;
-import io.splashdam.broker.limit.AbandonedNames;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Deletes expired offsets, as defined by {@link OffsetRetention}, and empty groups without offsets. A check of all
- * groups starts every {@code offsets.retention.check.interval.ms}. It is divided into several steps. Groups that are
- * {@link AbandonedNames} expire early.
+ * groups starts every {@code offsets.retention.check.interval.ms}. It is divided into several steps.
  *
  * <p>Owned by its {@code GroupShard}.
  */
@@ -30,14 +28,10 @@ public final class OffsetExpiry {
      * The number of tombstones after which a step ends. A step can exceed it, because all offsets of a group are
      * checked together.
      */
-    private static final int MAX_TOMBSTONES_PER_STEP = 1_024;
-
-    /** The last groups of a series never expire early. */
-    private static final int SUCCESSORS = 100;
+    public static final int MAX_TOMBSTONES_PER_STEP = 1_024;
 
     private final Map<String, ClassicGroup> groups;
     private final GroupStore store;
-    private final AbandonedNames abandoned;
     private final GroupConfig config;
     private final OffsetRetention retention;
     private final GroupListener listener;
@@ -46,14 +40,9 @@ public final class OffsetExpiry {
 
     /** Creates the expiration check for one shard. {@link #start} schedules it. */
     public OffsetExpiry(
-            GroupConfig config,
-            GroupListener listener,
-            Map<String, ClassicGroup> groups,
-            GroupStore store,
-            GroupMemory memory) {
+            GroupConfig config, GroupListener listener, Map<String, ClassicGroup> groups, GroupStore store) {
         this.groups = groups;
         this.store = store;
-        this.abandoned = new AbandonedNames(List.of(memory.members(), memory.offsets()), SUCCESSORS, this::lastUseMs);
         this.config = config;
         this.retention = new OffsetRetention(config);
         this.listener = listener;
@@ -69,60 +58,49 @@ public final class OffsetExpiry {
         return nextCheckMs;
     }
 
-    /** Returns whether {@link #expireEarly} must be called. */
-    public boolean isEarlyExpiryDue() {
-        return abandoned.isDue();
+    /** Postpones the check that is due. */
+    public void continueAt(long timeMs) {
+        nextCheckMs = timeMs;
     }
 
-    /** Deletes a limited number of abandoned groups. Returns whether the decision has records. */
-    public boolean expireEarly(DecisionBuilder decisionBuilder) {
-        abandoned.expire(() -> decisionBuilder.recordCount() < MAX_TOMBSTONES_PER_STEP, groupId -> {
-            // A group that is spared still counts as chosen, so that no shorter series loses its offsets instead.
-            int offsets = mayReturn(groupId, decisionBuilder.now()) ? 0 : delete(groupId, decisionBuilder);
-            if (offsets > 0) {
-                listener.onOffsetsExpired(groupId, offsets);
-            }
-        });
-        return decisionBuilder.recordCount() > 0;
+    /** Returns whether the next call of {@link #check(DecisionBuilder)} begins a check. */
+    public boolean isBetweenChecks() {
+        return toCheck.isEmpty();
     }
 
-    /** Adds the tombstones for a group without members and for its offsets. Returns the number of the offsets. */
-    public int delete(String groupId, DecisionBuilder decisionBuilder) {
-        int before = decisionBuilder.recordCount();
+    /** Returns the wanted ids of the groups of all protocols that are not swapped out. */
+    public List<String> groupIds(Predicate<String> isWanted) {
+        return Stream.of(
+                        groups.keySet().stream(),
+                        store.consumerGroups().stream().map(EpochGroup::groupId),
+                        store.streamsGroups().stream().map(EpochGroup::groupId))
+                .flatMap(ids -> ids.filter(isWanted))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the time until something of a group without members expires. */
+    public long retentionLeftMs(String groupId, long nowMs) {
+        GroupStore.Stored classic = store.epochGroup(groupId) == null ? store.group(groupId) : null;
+        return store.allOffsets(groupId)
+                .mapToLong(offset -> Math.max(0, retention.leftMs(classic, offset, nowMs)))
+                .min()
+                .orElse(0);
+    }
+
+    /** Adds the tombstones for a group without members and for its offsets. */
+    public void delete(String groupId, DecisionBuilder decisionBuilder) {
         store.offsets(groupId)
                 .forEach((topic, partitions) -> partitions
                         .keySet()
                         .forEach(partition ->
                                 decisionBuilder.append(OffsetCommitRecords.tombstone(groupId, topic, partition))));
-        int offsets = decisionBuilder.recordCount() - before;
         EpochGroup other = store.epochGroup(groupId);
         if (other != null) {
             other.tombstones().forEach(decisionBuilder::append);
         } else if (store.group(groupId) != null) {
             decisionBuilder.append(GroupMetadataRecords.tombstone(groupId));
         }
-        return offsets;
-    }
-
-    private boolean mayReturn(String groupId, ClockReading now) {
-        long keptMs = config.offsetsEarlyExpiryMs();
-        return !store.offsets(groupId).isEmpty() && (keptMs < 0 || now.wallMs() - lastUseMs(groupId) < keptMs);
-    }
-
-    private long lastUseMs(String groupId) {
-        EpochGroup other = store.epochGroup(groupId);
-        ClassicGroup group = groups.get(groupId);
-        if (other != null && !other.isEmpty() || group != null && !group.isUnused() || store.hasPending(groupId)) {
-            return AbandonedNames.IN_USE;
-        }
-        GroupStore.Stored stored = store.group(groupId);
-        long lastMs = stored == null ? 0 : stored.group().stateTimestampMs();
-        for (Map<Integer, StoredOffset> partitions : store.offsets(groupId).values()) {
-            for (StoredOffset each : partitions.values()) {
-                lastMs = Math.max(lastMs, each.offset().commitTimestampMs());
-            }
-        }
-        return lastMs;
     }
 
     /**
@@ -131,23 +109,25 @@ public final class OffsetExpiry {
      */
     public void check(DecisionBuilder decisionBuilder) {
         if (toCheck.isEmpty()) {
-            toCheck.addAll(groups.keySet());
-            store.consumerGroups().forEach(group -> toCheck.add(group.groupId()));
-            store.streamsGroups().forEach(group -> toCheck.add(group.groupId()));
+            toCheck.addAll(groupIds(groupId -> true));
         }
         int groupsLeft = MAX_GROUPS_PER_STEP;
         while (groupsLeft-- > 0 && decisionBuilder.recordCount() < MAX_TOMBSTONES_PER_STEP && !toCheck.isEmpty()) {
-            String groupId = toCheck.remove();
-            EpochGroup consumers = store.epochGroup(groupId);
-            ClassicGroup group = groups.get(groupId);
-            if (consumers != null) {
-                check(consumers, decisionBuilder);
-            } else if (group != null) {
-                check(group, decisionBuilder);
-            }
+            check(toCheck.remove(), decisionBuilder);
         }
         if (toCheck.isEmpty()) {
             start(decisionBuilder.now());
+        }
+    }
+
+    /** Adds tombstones for what has expired of one group, if it is in the store. */
+    public void check(String groupId, DecisionBuilder decisionBuilder) {
+        EpochGroup consumers = store.epochGroup(groupId);
+        ClassicGroup group = groups.get(groupId);
+        if (consumers != null) {
+            check(consumers, decisionBuilder);
+        } else if (group != null) {
+            check(group, decisionBuilder);
         }
     }
 

@@ -9,6 +9,7 @@ import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
 import io.splashdam.broker.coordinator.group.offset.GroupStore.Stored;
 import io.splashdam.broker.coordinator.group.offset.GroupStore.StoredOffset;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a committed offset expires (KIP-211).
@@ -34,7 +35,7 @@ final class OffsetRetention {
 
     /** Returns whether an offset of a group with the consumer or streams protocol has expired. */
     boolean isExpired(EpochGroup group, String topic, StoredOffset offset, ClockReading now) {
-        return !group.isSubscribedTo(topic) && now.nowMs() - offset.committedAtMs() >= lifetimeMs(offset.offset());
+        return !group.isSubscribedTo(topic) && leftMs(null, offset, now.nowMs()) <= 0;
     }
 
     /** Returns the retention time that the client has requested, or the broker's default. */
@@ -53,16 +54,22 @@ final class OffsetRetention {
 
     /** Returns whether an offset of a classic group has expired, if its topic is not among {@link #keptTopics}. */
     boolean isExpired(ClassicGroup group, GroupStore store, StoredOffset offset, ClockReading now) {
-        boolean isEmpty = group.isIn(ClassicGroupState.EMPTY);
-        CommittedOffset committed = offset.offset();
-        if (committed.expireTimestampMs() != CommittedOffset.NO_EXPIRY) {
-            return now.nowMs() - offset.committedAtMs() >= lifetimeMs(committed);
-        }
+        return leftMs(group.isIn(ClassicGroupState.EMPTY) ? store.group(group.groupId()) : null, offset, now.nowMs())
+                <= 0;
+    }
+
+    /**
+     * Returns the time until an offset expires, if no member subscribes to its topic.
+     *
+     * @param empty the stored state of an empty classic group; null for other groups
+     */
+    long leftMs(@Nullable Stored empty, StoredOffset offset, long nowMs) {
         long sinceMs = offset.committedAtMs();
-        Stored stored = store.group(group.groupId());
-        if (isEmpty && stored != null && stored.group().members().isEmpty()) {
-            sinceMs = Math.max(sinceMs, stored.sinceMs());
+        if (empty != null
+                && empty.group().members().isEmpty()
+                && offset.offset().expireTimestampMs() == CommittedOffset.NO_EXPIRY) {
+            sinceMs = Math.max(sinceMs, empty.sinceMs());
         }
-        return now.nowMs() - sinceMs >= config.offsetsRetentionMs();
+        return Math.max(0, lifetimeMs(offset.offset())) - (nowMs - sinceMs);
     }
 }

@@ -3,7 +3,8 @@
  * {@code offsets.retention.minutes}.
  *
  * <p>{@link io.splashdam.broker.coordinator.group.offset.GroupStore} holds the content of one partition of {@code
- * __consumer_offsets}, and changes only by replay. All classes are pure and owned by the coordinator's thread. Depends
+ * __consumer_offsets}, and changes only by replay. Its idle groups can move to {@code SwappedGroups}, which uses a
+ * file. All other classes are pure. All are owned by the coordinator's thread. Depends
  * on {@code group.consumer} and {@code group.classic}.
  */
 @NullMarked

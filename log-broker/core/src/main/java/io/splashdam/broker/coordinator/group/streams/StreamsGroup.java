@@ -136,6 +136,20 @@ public final class StreamsGroup implements EpochGroup {
         return StreamsGroupRecords.groupTombstones(this);
     }
 
+    @Override
+    public boolean isIdle() {
+        return members.isEmpty() && targets.isEmpty();
+    }
+
+    @Override
+    public List<CoordinatorRecord> recordsOfIdle() {
+        CoordinatorRecord group = StreamsGroupRecords.group(groupId, metadata);
+        CoordinatorRecord target = StreamsGroupRecords.target(groupId, assignmentEpoch, assignmentTimestampMs);
+        return topology == null
+                ? List.of(group, target)
+                : List.of(group, target, StreamsGroupRecords.topology(groupId, topology));
+    }
+
     /** Computes the state of the group from its epochs and the assignments of its members. */
     public StreamsGroupState state() {
         if (members.isEmpty()) {

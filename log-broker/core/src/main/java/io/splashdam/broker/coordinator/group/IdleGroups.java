@@ -1,0 +1,116 @@
+package io.splashdam.broker.coordinator.group;
+
+import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.GroupMemory;
+import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
+import io.splashdam.broker.coordinator.group.offset.GroupStore;
+import io.splashdam.broker.coordinator.group.offset.IdleGroup;
+import io.splashdam.broker.coordinator.group.offset.OffsetExpiry;
+import io.splashdam.broker.coordinator.group.offset.SwappedGroups;
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Moves the groups of one shard between its {@link GroupStore} and its {@link SwappedGroups}. Each group is in one of
+ * them, and nothing is written to the log for a move. Owned by its {@link GroupShard}.
+ */
+final class IdleGroups {
+    /** Larger groups stay on the heap, which limits what a request can make the coordinator read. */
+    private static final long MAX_GROUP_BYTES = 128 << 10;
+
+    private final GroupStore store;
+    private final GroupMemory memory;
+    private final ClassicGroups classics;
+    private final ConsumerGroups consumers;
+    private final OffsetExpiry expiry;
+    private final SwappedGroups swapped;
+
+    /**
+     * Names a group that can be swapped out.
+     *
+     * @param lifetimeMs the time from its creation to its last use
+     */
+    record Candidate(IdleGroups shard, String groupId, Owner owner, long lifetimeMs) {}
+
+    IdleGroups(
+            GroupStore store,
+            GroupMemory memory,
+            ClassicGroups classics,
+            ConsumerGroups consumers,
+            OffsetExpiry expiry,
+            SwappedGroups swapped) {
+        this.store = store;
+        this.memory = memory;
+        this.classics = classics;
+        this.consumers = consumers;
+        this.expiry = expiry;
+        this.swapped = swapped;
+    }
+
+    SwappedGroups swapped() {
+        return swapped;
+    }
+
+    void addCandidates(Set<Owner> owners, List<Candidate> into) {
+        for (String groupId : expiry.groupIds(each -> owners.contains(memory.ownerOf(each)) && isSwappable(each))) {
+            Owner owner = memory.ownerOf(groupId);
+            long lifetimeMs = owner.sinceMs() == 0 ? Long.MAX_VALUE : store.lastUseMs(groupId) - owner.sinceMs();
+            into.add(new Candidate(this, groupId, owner, lifetimeMs));
+        }
+    }
+
+    private boolean isSwappable(String groupId) {
+        ClassicGroup classic = classics.get(groupId);
+        return (classic == null || classic.isUnused())
+                && memory.members().sizeOf(groupId) + memory.offsets().sizeOf(groupId) <= MAX_GROUP_BYTES
+                && store.isIdle(groupId);
+    }
+
+    void swapOut(String groupId, long nowMs) throws IOException {
+        Owner owner = memory.ownerOf(groupId);
+        Budget members = memory.members().budget();
+        // A swapped group counts for the limit of offsets. One without offsets needs room there, except for a large
+        // load.
+        if (store.offsets(groupId).isEmpty()
+                && members.used() <= members.limit()
+                && !memory.offsets().budget().admit(owner, 1, groupId)) {
+            return;
+        }
+        // During a load, only the store knows the protocol type of a classic group.
+        ListedGroup listed = GroupDescriber.listed(groupId, null, store, owner);
+        IdleGroup group = new IdleGroup(
+                groupId,
+                listed.type(),
+                listed.protocolType(),
+                memory.members().ownerOf(groupId),
+                memory.offsets().ownerOf(groupId),
+                store.recordsOfIdle(groupId));
+        swapped.put(group, nowMs, expiry.retentionLeftMs(groupId, nowMs));
+        store.removeIdle(groupId);
+        classics.removeIfUnused(groupId);
+        consumers.removeTimersIfUnknown(groupId);
+    }
+
+    /**
+     * Puts a group that was taken from {@link #swapped} back into the store.
+     *
+     * @param isLoaded false while the log is being replayed, because the classic groups are restored at its end
+     */
+    void swapIn(IdleGroup group, boolean isLoaded) {
+        String groupId = group.groupId();
+        memory.members().claim(groupId, group.membersOwner());
+        memory.offsets().claim(groupId, group.offsetsOwner());
+        // With this wall-clock time, no timestamp is in the past. The retention therefore begins at sinceMs.
+        group.records().forEach(each -> store.replay(each.record(), new ClockReading(each.sinceMs(), 0)));
+        if (store.epochGroup(groupId) == null) {
+            ClassicGroup classic = classics.getOrCreate(groupId);
+            GroupStore.Stored stored = store.group(groupId);
+            if (isLoaded && stored != null) {
+                classic.restore(stored.group());
+            }
+        }
+    }
+}
