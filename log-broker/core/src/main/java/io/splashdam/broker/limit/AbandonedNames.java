@@ -11,19 +11,19 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
- * Chooses the groups or transactional ids of a shard that expire early, because their user has a {@link Budget#surplus}
+ * Chooses the transactional ids of a shard that expire early, because their user has a {@link Budget#surplus}
  * (ADR 107). A name is abandoned if it is idle, was used for less than an hour, and has many such successors in its {@link
  * NameSeries}. Those with the most successors go first, so a program that churns names loses its own.
  *
- * <p>All inputs are in the log, so a restart or a failover changes nothing. Owned by the thread of the ledgers.
+ * <p>All inputs are in the log, so a restart or a failover changes nothing. Owned by the thread of the ledger.
  */
 public final class AbandonedNames {
-    /** The time of the last use of a name that has members or an open transaction. */
+    /** The time of the last use of a name that has an open transaction. */
     public static final long IN_USE = Long.MAX_VALUE;
 
     private static final long SHORT_LIFE_MS = 3_600_000;
 
-    private final List<KeyedLedger> ledgers;
+    private final KeyedLedger ledger;
     private final int successors;
     private final ToLongFunction<String> lastUseMs;
 
@@ -35,24 +35,18 @@ public final class AbandonedNames {
     /**
      * Creates the choice for one shard.
      *
-     * @param ledgers count different kinds of state for the same names
      * @param successors the number of names at the end of each series that never expire early
      * @param lastUseMs returns the wall-clock time of the last use, 0 if that was its creation, or {@link #IN_USE}
      */
-    public AbandonedNames(List<KeyedLedger> ledgers, int successors, ToLongFunction<String> lastUseMs) {
-        this.ledgers = ledgers;
+    public AbandonedNames(KeyedLedger ledger, int successors, ToLongFunction<String> lastUseMs) {
+        this.ledger = ledger;
         this.successors = successors;
         this.lastUseMs = lastUseMs;
     }
 
     /** Returns whether {@link #expire} must be called. */
     public boolean isDue() {
-        for (KeyedLedger ledger : ledgers) {
-            if (ledger.hasGrown()) {
-                return true;
-            }
-        }
-        return !chosen.isEmpty();
+        return ledger.hasGrown() || !chosen.isEmpty();
     }
 
     /**
@@ -60,8 +54,8 @@ public final class AbandonedNames {
      * before the next call.
      */
     public void expire(BooleanSupplier hasRoom, Consumer<String> delete) {
-        if (chosen.isEmpty()) {
-            ledgers.stream().filter(KeyedLedger::hasGrown).forEach(this::choose);
+        if (chosen.isEmpty() && ledger.hasGrown()) {
+            choose();
         }
         for (var each = chosen.entrySet().iterator(); each.hasNext() && hasRoom.getAsBoolean(); each.remove()) {
             Map.Entry<String, Long> name = each.next();
@@ -72,7 +66,16 @@ public final class AbandonedNames {
         }
     }
 
-    private void choose(KeyedLedger ledger) {
+    /** Returns whether an unknown name may have expired early, because enough names of its series are left. */
+    public boolean mayHaveExpired(String name) {
+        return ledger.keys().stream()
+                        .filter(NameSeries.siblingsOf(name))
+                        .limit(successors)
+                        .count()
+                == successors;
+    }
+
+    private void choose() {
         Map<Owner, Long> surpluses = ledger.takeSurpluses();
         if (surpluses.isEmpty()) {
             return;
@@ -112,19 +115,11 @@ public final class AbandonedNames {
 
     /** Returns the time of the last use, or {@link #IN_USE} unless the name is idle and was only used briefly. */
     private long endOfShortLifeMs(String name) {
-        long firstMs = IN_USE;
-        long lastMs = 0;
-        for (KeyedLedger ledger : ledgers) {
-            if (ledger.bytesOf(name) > 0) {
-                long sinceMs = ledger.ownerOf(name).sinceMs();
-                firstMs = Math.min(firstMs, sinceMs);
-                lastMs = Math.max(lastMs, sinceMs);
-            }
-        }
-        if (firstMs == 0 || firstMs == IN_USE) {
+        long firstMs = ledger.bytesOf(name) > 0 ? ledger.ownerOf(name).sinceMs() : 0;
+        if (firstMs == 0) {
             return IN_USE;
         }
-        lastMs = Math.max(lastMs, lastUseMs.applyAsLong(name));
+        long lastMs = Math.max(firstMs, lastUseMs.applyAsLong(name));
         return lastMs - firstMs < SHORT_LIFE_MS ? lastMs : IN_USE;
     }
 }

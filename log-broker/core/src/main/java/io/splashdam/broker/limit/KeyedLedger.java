@@ -136,7 +136,7 @@ public final class KeyedLedger {
     /** Returns the bytes that each owner should release here, and resets {@link #hasGrown}. */
     Map<Owner, Long> takeSurpluses() {
         newKeys = 0;
-        // Many topics or producers are no sign that groups or ids are abandoned.
+        // Many topics or producers are no sign that ids are abandoned.
         return ledger.surpluses(false);
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,6 +33,22 @@ final class NameSeries {
         NameSeries series = new NameSeries(minWords);
         series.collect(names, 0, 1);
         return series.found;
+    }
+
+    /** Returns a test for the names that can be in one series with this one: their first different words have one form. */
+    static Predicate<String> siblingsOf(String name) {
+        Map<Integer, String> forms = new HashMap<>();
+        return other -> {
+            int from = 0;
+            for (int word = 1; word < MAX_WORDS; word++) {
+                int next = endOfWord(other, from) + 1;
+                if (next > other.length() || !other.regionMatches(from, name, from, next - from)) {
+                    break;
+                }
+                from = next;
+            }
+            return form(other, from).equals(forms.computeIfAbsent(from, at -> form(name, at)));
+        };
     }
 
     /** Looks at the word that begins at {@code from}. The names are equal up to there. */

@@ -6,7 +6,6 @@ import io.splashdam.broker.limit.AbandonedNames;
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.KeyedLedger;
 import io.splashdam.broker.limit.Owner;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,7 @@ final class TransactionMemory {
     }
 
     AbandonedNames abandoned(int successors, ToLongFunction<String> lastUseMs) {
-        return new AbandonedNames(List.of(ledger), successors, lastUseMs);
+        return new AbandonedNames(ledger, successors, lastUseMs);
     }
 
     Owner ownerOf(String transactionalId) {

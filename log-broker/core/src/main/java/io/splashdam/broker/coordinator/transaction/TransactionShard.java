@@ -237,14 +237,7 @@ final class TransactionShard implements CoordinatorShard {
      * old savepoint. It continues if they are fenced, but cannot start after INVALID_PRODUCER_ID_MAPPING.
      */
     private boolean isSuperseded(EndTransactionRequest request) {
-        String[] beforeAndAfterDigit = request.transactionalId().split("[0-9]", 2);
-        return request.isCommit()
-                && beforeAndAfterDigit.length == 2
-                && entries.keySet().stream()
-                                .filter(id -> id.startsWith(beforeAndAfterDigit[0]))
-                                .limit(SUCCESSORS)
-                                .count()
-                        == SUCCESSORS;
+        return request.isCommit() && abandoned.mayHaveExpired(request.transactionalId());
     }
 
     private void notifyRejected(EndTransactionRequest request, ErrorCode error, Transaction known) {

@@ -65,6 +65,22 @@ class EarlyExpiryTest {
     }
 
     @Test
+    void commitOfEveryIdThatHasExpiredEarlyIsFencedWhateverItsSeries() {
+        List<String> ids = new ArrayList<>();
+        for (int i = 0; i < 5_000; i++) {
+            node.nowMs++;
+            ids.add(new UUID(random.nextLong(), random.nextLong()) + "-sink");
+            node.transact(ALICE, ids.get(i));
+        }
+
+        ProducerIdResponse any = new ProducerIdResponse(NONE, 700, (short) 0, false);
+        for (String id : ids.subList(0, 100)) {
+            assertThat(node.commit(id, any)).isEqualTo(ErrorCode.PRODUCER_FENCED);
+        }
+        assertThat(node.commit("1-unrelated", any)).isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
+    }
+
+    @Test
     void stateThatIsNotAbandonedIsRefusedAndTakesNothingFromASmallUser() {
         ProducerIdResponse first = node.transact(ALICE, "job-0-0");
         for (int i = 1; i < 100; i++) {
