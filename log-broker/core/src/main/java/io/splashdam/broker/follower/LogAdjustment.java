@@ -18,7 +18,7 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
     public enum Kind {
         /** Records from the offset on are removed. */
         TRUNCATE,
-        /** Records from the offset on are removed although they are committed, and are then copied again. */
+        /** Records from the offset on are removed although they are committed, with the transactions that are open there. */
         REWIND,
         /** All records are removed. */
         RESTART,
@@ -31,7 +31,8 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
     /** Prepares the change for the checkpointer. */
     public LogCheckpoint.Truncation plan() throws IOException {
         return switch (kind) {
-            case TRUNCATE, REWIND -> partition.log().truncator().planTruncation(offset);
+            case TRUNCATE -> partition.log().truncator().planTruncation(offset);
+            case REWIND -> partition.log().truncator().planRewind(offset);
             case RESTART -> partition.log().truncator().planRestart(offset);
             case SKIP -> partition.log().truncator().planSkip(offset);
             case SET_ASIDE -> partition.log().truncator().planSetAside();

@@ -70,6 +70,21 @@ public final class LogTruncator {
         return new LogCheckpoint.Truncation(log.startOffset(), newEnd, () -> finishTruncation(keptSegments, newEnd));
     }
 
+    /**
+     * Prepares a truncation to at most {@code offset} that leaves no transaction open. If transactions overlap, the
+     * removal of one also removes the marker of an earlier one.
+     */
+    public LogCheckpoint.Truncation planRewind(long offset) throws IOException {
+        try {
+            long between = producerSnapshots.lastOffsetBetweenTransactions(
+                    log.segments().all(), log.end(), offset);
+            return planTruncation(Math.min(offset, Math.max(between, log.startOffset())));
+        } catch (CorruptLogException e) {
+            log.damage().report(e);
+            return planTruncation(offset);
+        }
+    }
+
     /** Writes to an open file succeed although it is lost, and the new checkpoint may no longer expect it. */
     private void requireFile(Segment last) throws CorruptLogException {
         String path = last.file().path();

@@ -12,6 +12,7 @@ import io.splashdam.broker.producer.CompletedTransaction;
 import io.splashdam.broker.producer.CorruptSnapshotException;
 import io.splashdam.broker.producer.ProducerStates;
 import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.supervision.Progress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -124,6 +125,38 @@ public final class ProducerSnapshots {
         return fold;
     }
 
+    /**
+     * Returns the highest offset up to {@code limit} at which no transaction is open. It goes back one snapshot at a
+     * time, so it reads little more than the batches after the result.
+     */
+    long lastOffsetBetweenTransactions(Segment[] segments, LogEnd end, long limit) throws IOException {
+        long first = segments[0].baseOffset();
+        long to = limit;
+        List<Long> offsets = offsets();
+        for (int i = offsets.size() - 1; i >= 0; i--) {
+            long from = offsets.get(i);
+            ProducerStates snapshot = from <= to && from > first ? read(from) : null;
+            if (snapshot != null) {
+                long found = lastOffsetBetweenTransactions(snapshot, segments, from, to, end);
+                if (found >= 0) {
+                    return found;
+                }
+                to = from;
+            }
+        }
+        return lastOffsetBetweenTransactions(new ProducerStates(), segments, first, to, end);
+    }
+
+    private static long lastOffsetBetweenTransactions(
+            ProducerStates atFrom, Segment[] segments, long from, long to, LogEnd end) throws IOException {
+        long[] found = {-1};
+        replay(atFrom, segments, from, to, end, (segment, batch, ended) -> {
+            // The batch begins the oldest open transaction, so none was open before it.
+            found[0] = atFrom.firstOpenTransactionOffset() == batch.baseOffset() ? batch.baseOffset() : found[0];
+        });
+        return atFrom.firstOpenTransactionOffset() == ProducerStates.NO_OFFSET ? to : found[0];
+    }
+
     private @Nullable ProducerStates read(long offset) throws IOException {
         ByteBuffer bytes = LogFiles.read(disk, path(offset));
         try {
@@ -142,21 +175,33 @@ public final class ProducerSnapshots {
 
     private static void replay(ProducerStates into, Segment[] segments, long from, LogEnd end, long abortsKnownTo)
             throws IOException {
-        for (int i = 0; i < segments.length; i++) {
+        replay(into, segments, from, end.offset(), end, (segment, batch, ended) -> {
+            if (ended != null && ended.isAborted() && ended.lastOffset() >= abortsKnownTo) {
+                segment.transactions().add(AbortedTransaction.of(ended));
+            }
+        });
+    }
+
+    /** Receives each batch after it was applied, with the transaction that it has ended. */
+    private interface Applied {
+        void onBatch(Segment segment, BatchView batch, @Nullable CompletedTransaction ended) throws IOException;
+    }
+
+    private static void replay(ProducerStates into, Segment[] segments, long from, long to, LogEnd end, Applied applied)
+            throws IOException {
+        for (int i = 0; i < segments.length && segments[i].baseOffset() < to; i++) {
             Segment segment = segments[i];
             boolean isBefore = i + 1 < segments.length && segments[i + 1].baseOffset() <= from;
-            if (isBefore || LogReader.limitOf(segment, end) == 0 || from >= end.offset()) {
+            if (isBefore || LogReader.limitOf(segment, end) == 0 || from >= to) {
                 continue;
             }
+            Progress.advance();
             try (CheckedScanner scanner = new CheckedScanner(segment, end)) {
                 scanner.nearOffset(from);
-                while (scanner.next()) {
+                while (scanner.next() && scanner.batch().baseOffset() < to) {
                     BatchView batch = scanner.batch();
                     if (batch.baseOffset() >= from) {
-                        CompletedTransaction ended = into.append(batch.isControl() ? scanner.whole() : batch);
-                        if (ended != null && ended.isAborted() && ended.lastOffset() >= abortsKnownTo) {
-                            segment.transactions().add(AbortedTransaction.of(ended));
-                        }
+                        applied.onBatch(segment, batch, into.append(batch.isControl() ? scanner.whole() : batch));
                     }
                 }
             }

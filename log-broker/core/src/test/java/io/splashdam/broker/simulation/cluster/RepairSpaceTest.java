@@ -122,6 +122,27 @@ class RepairSpaceTest {
         assertThat(script.keysOn(2)).contains(KEYS).contains("b-19").doesNotContain("deleted");
     }
 
+    @Test
+    void anInterruptedCopyGoesBackOnceAlthoughTransactionsOverlap() throws IOException {
+        create(List.of(1, 2, 3), "compact", 200);
+        script.commit("before");
+        script.writeInTransaction(7, 0, "first");
+        for (int epoch = 0; epoch < 20; epoch++) {
+            script.writeInTransaction(8, epoch, "a-" + epoch);
+            script.commit("replaced");
+            script.endTransaction(7, epoch, true);
+            script.writeInTransaction(7, epoch + 1, "b-" + epoch);
+            script.commit("replaced");
+            script.endTransaction(8, epoch, true);
+        }
+        script.endTransaction(7, 20, true);
+        missATombstone();
+        interruptCopyWithin(40, 100);
+        script.heal();
+        assertThat(script.replica(2).log().truncator().count()).isOne();
+        assertThat(script.keysOn(2)).contains(KEYS).contains("b-19").doesNotContain("deleted");
+    }
+
     /** The invariants are checked after each step. */
     @Test
     void aCopyThatIsInterruptedOftenMissesNoTombstoneAndNoMarker() throws IOException {
