@@ -47,7 +47,8 @@ class OverloadIT {
 
     private static Partition create(String name) throws Exception {
         try (var admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
-            admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(1, 2)))))
+            admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(1, 2)))
+                            .configs(Map.of("max.message.bytes", "" + MAX_REQUEST_BYTES))))
                     .all()
                     .get();
         }
@@ -68,6 +69,35 @@ class OverloadIT {
         try (Socket socket = Requests.connect(cluster.address(1))) {
             assertThat(Requests.produce(socket, "large", MAX_REQUEST_BYTES / 100 * 95))
                     .isEqualTo(Errors.MESSAGE_TOO_LARGE);
+        }
+    }
+
+    @Test
+    void aTransactionThatWaitsForItsCoordinatorDoesNotStopOtherProducers() throws Exception {
+        Partition leader = create("mixed");
+        var released = new CompletableFuture<Void>();
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", cluster.bootstrap(), "transactional.id", "slow", "max.request.size", 4 << 20);
+        try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+                Socket other = Requests.connect(cluster.address(1))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            var coordinators =
+                    List.of(cluster.broker(1).transactions(), cluster.broker(2).transactions());
+            Future<RecordMetadata> large;
+            try {
+                coordinators.forEach(each -> each.afterQueuedRequests(released::join));
+                large = producer.send(new ProducerRecord<>("mixed", new byte[3 << 20]));
+                await().atMost(Duration.ofSeconds(60))
+                        .until(() -> coordinators.stream().anyMatch(each -> each.pendingBytes() > 0));
+
+                assertThat(Requests.produce(other, "mixed", 1)).isEqualTo(Errors.NONE);
+                assertThat(leader.endOffset()).isOne();
+            } finally {
+                released.complete(null);
+            }
+            producer.commitTransaction();
+            assertThat(large.get().offset()).isOne();
         }
     }
 

@@ -20,6 +20,7 @@ import io.splashdam.server.wire.ProduceResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,9 @@ final class ProduceInFlight {
     private static final short ACKS_NONE = 0;
     private static final short ALL = -1;
 
+    /** After this time, a request that waits for its coordinator leaves its room in the window to other producers. */
+    private static final long MAX_VERIFICATION_MS = 1_000;
+
     private final Connection connection;
     private final PendingResponse pendingResponse;
     private final Frame frame;
@@ -76,6 +80,7 @@ final class ProduceInFlight {
     private int throttleMs;
     private int nextRow;
     private boolean isPausing;
+    private boolean isReserved;
 
     /**
      * Creates a request that has not been started.
@@ -112,6 +117,7 @@ final class ProduceInFlight {
         owner = client;
         throttleMs = reportedThrottleMs;
         List<Backpressure.Reservation> parts = decoded.request().acks() == ACKS_NONE ? List.of() : reserveRows();
+        isReserved = !parts.isEmpty();
         // The fetches of followers must find memory, or the wait would never end.
         long timeoutMs =
                 pendingResponse.usesLastMemory() ? 0 : decoded.request().timeoutMs();
@@ -166,7 +172,11 @@ final class ProduceInFlight {
 
     private void verify(ProducedTransaction of) {
         pause();
+        Future<?> lapse = isReserved ? connection.schedule(this::cancelReservations, MAX_VERIFICATION_MS) : null;
         of.verify(rows, result -> {
+            if (lapse != null) {
+                lapse.cancel(false);
+            }
             refuseByCoordinator(of, result);
             verification = result;
             submit();
@@ -224,6 +234,12 @@ final class ProduceInFlight {
         AppendRule rule =
                 verification != null && transaction != null ? transaction.verified(append, requested) : requested;
         return ring.tryAppend(append.partition(), append.batches(), rule, new Row(append.partition(), row));
+    }
+
+    private void cancelReservations() {
+        for (int row = 0; row < rows.length; row++) {
+            cancelReservation(row);
+        }
     }
 
     private void cancelReservation(int row) {
