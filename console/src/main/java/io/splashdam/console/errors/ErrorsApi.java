@@ -178,6 +178,10 @@ public final class ErrorsApi implements Check, AutoCloseable {
         }
         TopicImage changelog = StepReplay.changelogOf(cause.step(), broker, readers);
         user.require(AclOperation.READ, ResourceType.TOPIC, target);
+        if (broker.image().topic(target) == null
+                && !user.allows(AclOperation.CREATE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)) {
+            user.require(AclOperation.CREATE, ResourceType.TOPIC, target);
+        }
         broker.client().createTopicIfAbsent(target, 1, StepReplay.SETTINGS);
         return new StepReplay(broker, user, reader, durable(user, target), selection, changelog);
     }

@@ -375,6 +375,21 @@ class ErrorsIT {
     }
 
     @Test
+    void theFirstReplayOfAStepRequiresThePermissionToCreateItsTopic() {
+        node.client().createTopic("shop-charge-store-changelog", 1, Map.of());
+        Records.append(
+                node, "dead", 0, "a", "v", "__streams.errors.topic=orders", "splashdam.retry.step=shop-charge-store/0/id");
+        Map<String, Object> selection = select(api, 1);
+        Records.allow(node, AclOperation.READ, "shop-charge-store-replay");
+        Records.allow(node, AclOperation.WRITE, "shop-charge-store-replay");
+
+        assertThat(api.post(REPLAY, selection).error(401)).contains("CREATE on the topic shop-charge-store-replay");
+        assertThat(node.client().partitionCount("shop-charge-store-replay")).isNotPositive();
+        Records.allow(node, AclOperation.CREATE, "shop-charge-store-replay");
+        api.post(REPLAY, selection).json();
+    }
+
+    @Test
     void theTopicInAHeaderRequiresItsOwnPermission() {
         fail("a");
         Map<String, Object> selection = select(api, 1);
