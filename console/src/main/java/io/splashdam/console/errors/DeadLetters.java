@@ -94,6 +94,7 @@ final class DeadLetters {
                     .sorted(Comparator.comparingLong(
                             topic -> indexOf(topic.image()).spentNs()))
                     .forEach(topic -> updateIfChanged(topic, snapshot, hasTime));
+            ledger.forgetUnknownTopics();
             problem = topics.size() > MAX_TOPICS ? "Only " + MAX_TOPICS + " dead letter topics are examined." : "";
         } catch (UnavailableException e) {
             problem = "The list is out of date, because " + Ledger.TOPIC + " cannot be read: " + e.reason() + ".";
@@ -112,8 +113,8 @@ final class DeadLetters {
 
     /** Returns false if a further update could find more letters. */
     private boolean update(TopicImage topic, BooleanSupplier hasTime) {
-        ledger.catchUp();
         LetterIndex index = indexOf(topic);
+        ledger.catchUp();
         TopicErrors summary = index.update(
                 topic,
                 readers.open(topic),
@@ -131,7 +132,10 @@ final class DeadLetters {
     }
 
     private LetterIndex indexOf(TopicImage topic) {
-        return indexes.computeIfAbsent(topic.id(), id -> new LetterIndex(ledger));
+        return indexes.computeIfAbsent(topic.id(), id -> {
+            ledger.onNewTopic();
+            return new LetterIndex(ledger);
+        });
     }
 
     /**

@@ -14,7 +14,9 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,7 @@ final class Ledger {
     private final Map<String, BitSet> blocks = new HashMap<>();
     private @Nullable UUID ledgerId;
     private long position;
+    private boolean hasForgotten;
 
     Ledger(Broker broker, Readers readers) {
         this.broker = broker;
@@ -70,6 +73,22 @@ final class Ledger {
                 blocks.put(new String(key, UTF_8), BitSet.valueOf(bits));
             }
         });
+    }
+
+    /** Forgets the entries of topics that this node does not know. Usually they have been deleted. */
+    void forgetUnknownTopics() {
+        if (!blocks.isEmpty()) {
+            Set<String> known = broker.image().topics().stream()
+                    .map(topic -> topic.id().toString())
+                    .collect(Collectors.toSet());
+            hasForgotten |= blocks.keySet().removeIf(key -> !known.contains(key.split("/", 2)[0]));
+        }
+    }
+
+    /** Makes {@link #catchUp} read forgotten entries again, because another node may have known a new topic earlier. */
+    void onNewTopic() {
+        position = hasForgotten ? 0 : position;
+        hasForgotten = false;
     }
 
     /** Fails unless all changes below an offset are known. */

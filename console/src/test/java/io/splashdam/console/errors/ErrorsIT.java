@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.console.Api;
 import io.splashdam.console.Browser;
 import io.splashdam.console.messages.Records;
+import io.splashdam.console.read.Readers;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
@@ -378,8 +381,23 @@ class ErrorsIT {
     void theFirstReplayOfAStepRequiresThePermissionToCreateItsTopic() {
         node.client().createTopic("shop-charge-store-changelog", 1, Map.of());
         Records.append(
-                node, "dead", 0, "a", "v", "__streams.errors.topic=orders", "splashdam.retry.step=shop-charge-store/0/id");
+                node,
+                "dead",
+                0,
+                "a",
+                "v",
+                "__streams.errors.topic=orders",
+                "splashdam.retry.step=shop-charge-store/0/id");
         Map<String, Object> selection = select(api, 1);
+        var onlyDescribe = new Acl(
+                ResourceType.CLUSTER,
+                ResourceType.CLUSTER_NAME,
+                false,
+                "User:ANONYMOUS",
+                "*",
+                AclOperation.DESCRIBE,
+                true);
+        node.broker().securityChanges().createAcls(List.of(onlyDescribe)).join();
         Records.allow(node, AclOperation.READ, "shop-charge-store-replay");
         Records.allow(node, AclOperation.WRITE, "shop-charge-store-replay");
 
@@ -387,6 +405,26 @@ class ErrorsIT {
         assertThat(node.client().partitionCount("shop-charge-store-replay")).isNotPositive();
         Records.allow(node, AclOperation.CREATE, "shop-charge-store-replay");
         api.post(REPLAY, selection).json();
+    }
+
+    @Test
+    void theLedgerForgetsTopicsThatTheNodeDoesNotKnowUntilItLearnsOfANewOne() {
+        fail("a");
+        api.post("errors/dead/dismiss", select(api, 1)).json();
+        UUID dead = node.broker().image().topic("dead").id();
+        var letter = new Position(0, 0);
+        var ledger = new Ledger(node.broker(), new Readers(node.broker()));
+        ledger.catchUp();
+        ledger.forgetUnknownTopics();
+        assertThat(ledger.isHandled(dead, letter)).isTrue();
+
+        node.broker().topics().delete("dead").join();
+        ledger.forgetUnknownTopics();
+        ledger.catchUp();
+        assertThat(ledger.isHandled(dead, letter)).isFalse();
+        ledger.onNewTopic();
+        ledger.catchUp();
+        assertThat(ledger.isHandled(dead, letter)).isTrue();
     }
 
     @Test
