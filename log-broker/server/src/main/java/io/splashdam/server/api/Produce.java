@@ -101,7 +101,7 @@ final class Produce {
                 frame.release();
                 return;
             }
-            count(requestContext.clientId(), validation.rows);
+            count(requestContext, validation.rows);
             var inFlight = new ProduceInFlight(
                     connection,
                     pendingResponse,
@@ -117,12 +117,16 @@ final class Produce {
         });
     }
 
-    private void count(String clientId, @Nullable PartitionBatches[] rows) {
+    private void count(RequestContext client, @Nullable PartitionBatches[] rows) {
         BatchView view = new BatchView();
         for (PartitionBatches row : rows) {
             if (row != null) {
                 view.wrap(row.batches(), row.batches().position());
-                traffic.onReceived(clientId, row.partition().topic(), view.count());
+                traffic.onReceived(
+                        client.permissions().owner(),
+                        client.clientId(),
+                        row.partition().topic(),
+                        view.count());
             }
         }
     }
