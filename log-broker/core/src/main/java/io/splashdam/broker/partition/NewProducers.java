@@ -44,6 +44,9 @@ public record NewProducers(Budget budget, LongSupplier idsEnd) {
     private SequenceCheck admit(Partition partition, Owner owner, ErrorCode error) {
         return budget.admit(owner, 1, partition)
                 ? SequenceCheck.IN_SEQUENCE
-                : new SequenceCheck.Rejected(error, budget.message());
+                : new SequenceCheck.Rejected(
+                        error,
+                        budget.message()
+                                + " Producers are removed after producer.id.expiration.ms, which can be lowered.");
     }
 }

@@ -10,13 +10,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Removes the abandoned producers of a partition, oldest first, as far as their user has a {@link Budget#surplus} (ADR
+ * Removes the abandoned transactional producers of a partition, oldest first, as far as their user has a {@link Budget#surplus} (ADR
  * 107). Idle times start again when a partition is loaded, because its producers may have waited for it.
+ *
+ * <p>Other producers stay, because some clients retry a batch without a time limit, which would then be written twice.
  */
 final class IdleProducers {
-    /** Clients retry a batch for two to five minutes by default. */
-    private static final long RETRY_WINDOW_MS = 3_600_000;
-
     /** The coordinator rejects the batches of an ended transaction. This only covers delayed requests and markers. */
     private static final long AFTER_MARKER_MS = 300_000;
 
@@ -37,7 +36,6 @@ final class IdleProducers {
         }
         // Recovery takes a snapshot without markers as proof that no aborted transaction precedes it.
         abandoned.stream()
-                .filter(ProducerEntry::hasMarker)
                 .max(Comparator.comparingLong(entry -> entry.lastTimestampMs))
                 .ifPresent(abandoned::remove);
         abandoned.sort(Comparator.comparingLong(entry -> entry.idleSinceMs));
@@ -51,7 +49,6 @@ final class IdleProducers {
     }
 
     private static boolean isAbandoned(ProducerEntry entry, long nowMs) {
-        return !entry.hasTransaction()
-                && nowMs - entry.idleSinceMs >= (entry.hasMarker() ? AFTER_MARKER_MS : RETRY_WINDOW_MS);
+        return entry.hasMarker() && !entry.hasTransaction() && nowMs - entry.idleSinceMs >= AFTER_MARKER_MS;
     }
 }

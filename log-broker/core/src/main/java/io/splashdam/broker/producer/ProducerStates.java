@@ -252,7 +252,7 @@ public final class ProducerStates {
         }
     }
 
-    /** Removes idle producers of the users who hold too many. Must be called regularly, because it measures idle times. */
+    /** Removes idle transactional producers of the users who hold too many. Must be called regularly, because it measures idle times. */
     public void expireEarly(long nowMs) {
         IdleProducers.expireEarly(producers, nowMs);
     }

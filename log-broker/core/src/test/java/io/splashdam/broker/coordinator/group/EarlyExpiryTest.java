@@ -12,7 +12,6 @@ import io.splashdam.broker.producer.SequenceCheck;
 import io.splashdam.broker.record.BatchView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -101,7 +100,7 @@ class EarlyExpiryTest {
     }
 
     @Test
-    void producersAreKeptForAnHourByTheClockOfTheBroker() {
+    void idempotentProducersAreNeverForgottenEarly() {
         BatchView ofAlice = batch(node.newProducerId(), false, node.wallMs());
         BatchView open = batch(node.newProducerId(), true, node.wallMs());
         BatchView backfill = batch(node.newProducerId(), false, node.wallMs() - 12 * HOUR_MS);
@@ -113,15 +112,11 @@ class EarlyExpiryTest {
             // Fills the share.
         }
 
-        node.pass(HOUR_MS - 1);
-        assertThat(node.partitions[0].check(backfill)).isInstanceOf(SequenceCheck.Duplicate.class);
-        node.pass(1);
-        assertThat(node.partitions[0].contains(backfill.producerId())).isFalse();
-        node.pass(HOUR_MS);
+        for (int hour = 0; hour < 11; hour++) {
+            node.pass(HOUR_MS);
+        }
 
-        assertThat(node.budgets.producers().used()
-                        / (double) node.budgets.producers().limit())
-                .isBetween(0.49, 0.51);
+        assertThat(node.partitions[0].check(backfill)).isInstanceOf(SequenceCheck.Duplicate.class);
         assertThat(node.partitions[0].check(ofAlice)).isInstanceOf(SequenceCheck.Duplicate.class);
         assertThat(node.partitions[0].hasOpenTransaction(open.producerId())).isTrue();
     }
@@ -141,11 +136,14 @@ class EarlyExpiryTest {
         assertThat(node.partitions[1].producerCount()).isOne();
     }
 
-    /** One user has a job with four subtasks and a checkpoint every 10 s, and a new producer and group every second. */
+    /**
+     * One user has a job with four subtasks and a checkpoint every 10 s, and a new producer and group every second. The
+     * test has a tenth of that load and of the heap, because its logs are in memory.
+     */
     @Test
     @Tag("soak")
     void defaultHeapSufficesBeyondAllExpirationTimes() throws Exception {
-        node = new ChurningNode(DefaultHeap.dividedBy(1));
+        node = new ChurningNode(DefaultHeap.dividedBy(10));
         for (int day = 0; day < Integer.getInteger("churn.days", 8); day++) {
             assertThat(node.commitOffset(ALICE, "once-" + day)).isEqualTo(NONE);
             assertThat(day < 6 || node.hasOffset("once-" + (day - 6))).isTrue();
@@ -156,32 +154,32 @@ class EarlyExpiryTest {
             }
             for (int minutes = 0; minutes < 24 * 60; minutes += 5) {
                 churnForFiveMinutes();
-                if (minutes % 120 == 0) {
-                    node.compact();
-                }
             }
             node.restart();
             System.out.printf(
                     "day %d: %d swapped groups, %d of %d bytes%n",
-                    day, node.groups.admin().swappedGroups(), node.budgets.total().used(), node.budgets.total().limit());
+                    day,
+                    node.groups.admin().swappedGroups(),
+                    node.budgets.total().used(),
+                    node.budgets.total().limit());
         }
     }
 
     private void churnForFiveMinutes() {
         BatchView first = batch(node.newProducerId(), false, node.wallMs());
         node.produce(ALICE, 0, first);
-        for (int second = 0; second < 300; second++) {
-            node.nowMs += 1_000;
+        for (int step = 0; step < 30; step++) {
+            node.nowMs += 10_000;
             throwAwayAGroup();
             BatchView batch = batch(node.newProducerId(), false, node.wallMs());
-            assertThat(node.produce(ALICE, second % 4, batch)).isTrue();
-            for (int subtask = 0; subtask < 4 && second % 10 == 0; subtask++) {
+            assertThat(node.produce(ALICE, step % 4, batch)).isTrue();
+            for (int subtask = 0; subtask < 4 && step % 10 == 0; subtask++) {
                 ProducerIdResponse producer = node.transact(ALICE, "job-" + subtask + "-" + checkpoint);
                 for (int partition = 0; partition < 4; partition++) {
                     writeTransaction(partition, producer.producerId());
                 }
             }
-            checkpoint += second % 10 == 0 ? 1 : 0;
+            checkpoint += step % 10 == 0 ? 1 : 0;
         }
         node.pass(0);
         assertThat(node.partitions[0].check(first)).isInstanceOf(SequenceCheck.Duplicate.class);
