@@ -33,6 +33,9 @@
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
   <!-- target/lib gets the jars of this module's class loader, and their licenses. -->
   <build>
@@ -75,7 +78,7 @@
             <executions>
               <execution>
                 <phase>package</phase><goals><goal>add-third-party</goal></goals>
-                <configuration><excludedScopes>provided</excludedScopes><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration>
+                <configuration><excludedScopes>provided,test</excludedScopes><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration>
               </execution>
             </executions>
           </plugin>

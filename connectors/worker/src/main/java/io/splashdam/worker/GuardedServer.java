@@ -23,6 +23,7 @@ import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.rest.ConnectRestServer;
 import org.apache.kafka.connect.runtime.rest.RestClient;
 import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.Connector;
 import org.glassfish.jersey.server.ResourceConfig;
 import org.glassfish.jersey.server.ServerRuntime;
@@ -74,6 +75,7 @@ final class GuardedServer extends ConnectRestServer {
         // Kafka keeps its Jetty server private, but each connector knows it. This one is never opened.
         for (Connector port : createConnector("http://localhost:0").getServer().getConnectors()) {
             port.addBean(limits);
+            SerialConnections.useIn((AbstractConnector) port);
         }
         HttpGuard sites = siteGuard(worker);
         List<String> origins = List.of(config.allowedOrigins().split(" *, *"));
