@@ -144,7 +144,8 @@ final class Replication implements MetadataListener, AutoCloseable {
                 leader -> peers.connectToLeader(leader, brokerEpoch),
                 storage.ring(),
                 scheduler,
-                this::adjustLogs,
+                requested -> adjustLogs(
+                        requested.stream().map(LogAdjustment::resolve).toList()),
                 throttles.follower(),
                 stepAside::isPaused,
                 repairs.space()::tryTake,

@@ -28,11 +28,18 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
         SET_ASIDE
     }
 
+    /** Returns the change with its final offset. Must be called before {@link #plan}, and without holding a lock. */
+    public LogAdjustment resolve() {
+        return kind == Kind.REWIND
+                ? new LogAdjustment(
+                        partition, kind, partition.log().truncator().offsetBetweenTransactions(offset), minFetchOffset)
+                : this;
+    }
+
     /** Prepares the change for the checkpointer. */
     public LogCheckpoint.Truncation plan() throws IOException {
         return switch (kind) {
-            case TRUNCATE -> partition.log().truncator().planTruncation(offset);
-            case REWIND -> partition.log().truncator().planRewind(offset);
+            case TRUNCATE, REWIND -> partition.log().truncator().planTruncation(offset);
             case RESTART -> partition.log().truncator().planRestart(offset);
             case SKIP -> partition.log().truncator().planSkip(offset);
             case SET_ASIDE -> partition.log().truncator().planSetAside();

@@ -71,17 +71,19 @@ public final class LogTruncator {
     }
 
     /**
-     * Prepares a truncation to at most {@code offset} that leaves no transaction open. If transactions overlap, the
-     * removal of one also removes the marker of an earlier one.
+     * Returns the highest offset up to {@code limit} at which no transaction is open. If transactions overlap, the
+     * removal of one also removes the marker of an earlier one. May read the whole log, so the caller must hold no lock.
+     *
+     * <p>Returns the limit if a segment is damaged, or is replaced meanwhile. The follower then goes back in several steps.
      */
-    public LogCheckpoint.Truncation planRewind(long offset) throws IOException {
+    public long offsetBetweenTransactions(long limit) {
         try {
+            LogEnd end = log.end();
             long between = producerSnapshots.lastOffsetBetweenTransactions(
-                    log.segments().all(), log.end(), offset);
-            return planTruncation(Math.min(offset, Math.max(between, log.startOffset())));
-        } catch (CorruptLogException e) {
-            log.damage().report(e);
-            return planTruncation(offset);
+                    log.segments().all(), end, limit);
+            return Math.min(limit, Math.max(between, log.startOffset()));
+        } catch (IOException | RuntimeException e) {
+            return limit;
         }
     }
 

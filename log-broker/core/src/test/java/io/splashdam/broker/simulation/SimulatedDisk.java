@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ public final class SimulatedDisk implements Disk {
     private int forceFailurePerMille;
     private int surprisePerMille;
     private Runnable meanwhile = () -> {};
+    private Consumer<String> openListener = path -> {};
     private long failedForces;
     private long surprises;
     private @Nullable Supplier<DiskSpace> space;
@@ -95,6 +97,11 @@ public final class SimulatedDisk implements Disk {
     /** Sets the work that other threads do while one thread waits for a force. */
     public void meanwhile(Runnable others) {
         meanwhile = others;
+    }
+
+    /** Sets the listener that receives the path of each file that is opened. */
+    public void onOpen(Consumer<String> listener) {
+        openListener = listener;
     }
 
     public long failedForces() {
@@ -227,6 +234,7 @@ public final class SimulatedDisk implements Disk {
     @Override
     public DiskFile open(String path) throws IOException {
         operate();
+        openListener.accept(path);
         SimulatedDirectory directory = requireDirectory(parent(path));
         Object node = directory.get(name(path));
         if (node == null) {

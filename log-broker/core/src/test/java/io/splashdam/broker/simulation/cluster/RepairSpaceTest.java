@@ -5,9 +5,11 @@ import static io.splashdam.broker.simulation.cluster.Machine.Failure.KILL;
 import static io.splashdam.broker.simulation.cluster.Machine.Failure.POWER_LOSS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchBuilder;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -138,6 +140,21 @@ class RepairSpaceTest {
         script.endTransaction(7, 20, true);
         missATombstone();
         interruptCopyWithin(40, 100);
+        Machine machine = script.cluster.machine(2);
+        List<String> openedWithLock = new ArrayList<>();
+        machine.disk().onOpen(path -> {
+            if (path.endsWith(LogFiles.SNAPSHOT)
+                    && machine.broker() != null
+                    && Thread.holdsLock(machine.broker().directory.checkpointer())) {
+                openedWithLock.add(path);
+            }
+        });
+        machine.start();
+        script.cluster.await(
+                "it has gone back",
+                () -> script.replica(2) != null
+                        && script.replica(2).log().truncator().count() > 0);
+        assertThat(openedWithLock).hasSizeLessThan(3);
         script.heal();
         assertThat(script.replica(2).log().truncator().count()).isOne();
         assertThat(script.keysOn(2)).contains(KEYS).contains("b-19").doesNotContain("deleted");
