@@ -36,9 +36,8 @@ record RenameCheck(PipelineParts parts, LogClient logClient) {
         Set<String> ids = new TreeSet<>(Set.of(parts.id()));
         // A similar name alone proves nothing, because many applications read the same topic.
         if (application.choosesTopics() || application.writtenTopics().stream().anyMatch(logClient::hasRecords)) {
-            logClient.groups().stream()
-                    .filter(group -> group.startsWith(parts.id() + "-") || group.endsWith("-" + application.name()))
-                    .forEach(ids::add);
+            ids.addAll(logClient.groups(
+                    group -> group.startsWith(parts.id() + "-") || group.endsWith("-" + application.name())));
         }
         parts.applications().forEach(each -> ids.remove(each.config().applicationId()));
         parts.connectors().forEach(each -> ids.remove(parts.id() + "-" + each.name()));

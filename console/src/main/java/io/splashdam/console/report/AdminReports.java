@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,12 +30,14 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -156,7 +159,12 @@ public final class AdminReports implements AutoCloseable {
     }
 
     private List<Group> groups(int node) {
-        List<GroupListing> own = await(node, admin().listGroups().valid()).stream()
+        var options = new ListGroupsOptions();
+        // If groups are swapped out here, the other nodes have as many. Their names alone may not fit into the heap.
+        if (broker.groups().admin().swappedGroups() > 0) {
+            options.inGroupStates(EnumSet.complementOf(EnumSet.of(GroupState.EMPTY)));
+        }
+        List<GroupListing> own = await(node, admin().listGroups(options).valid()).stream()
                 .filter(each -> !each.protocol().equals("share")
                         && leads(
                                 node,

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -91,10 +92,10 @@ final class CommittedOffsets implements GroupOffsets {
     }
 
     @Override
-    public CompletableFuture<List<String>> groups() {
+    public CompletableFuture<List<String>> groups(Predicate<String> isWanted) {
         Set<String> ids = new TreeSet<>();
         Function<List<ListedGroup>, ErrorCode> add = page -> {
-            page.forEach(group -> ids.add(group.groupId()));
+            page.stream().map(ListedGroup::groupId).filter(isWanted).forEach(ids::add);
             return ErrorCode.NONE;
         };
         return retryWhileLoading(() -> groups.admin().listGroups(Set.of(), Set.of(), add), error -> error)

@@ -58,6 +58,21 @@ class SplashdamIT {
     }
 
     @Test
+    void onlyTheWantedGroupsAreCollected() {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            LocalClient client = splashdam.client();
+            client.createTopic("orders", 1, Map.of());
+            for (String group : List.of("billing", "run-1")) {
+                client.groupOffsets()
+                        .commit(group, Map.of(new TopicPartition("orders", 0), 0L))
+                        .join();
+            }
+
+            assertThat(client.groupOffsets().groups("billing"::equals).join()).containsExactly("billing");
+        }
+    }
+
+    @Test
     void acknowledgedRecordsSurviveARestart() {
         try (Splashdam splashdam = Splashdam.open(directory)) {
             LocalClient client = splashdam.client();

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -220,8 +221,8 @@ public final class Embedded implements LogClient {
     }
 
     @Override
-    public List<String> groups() {
-        return client.groupOffsets().groups().join();
+    public List<String> groups(Predicate<String> isWanted) {
+        return client.groupOffsets().groups(isWanted).join();
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Reads and commits the offsets of consumer groups, which are stored in {@code __consumer_offsets}. Thread-safe. */
 public interface GroupOffsets {
@@ -50,8 +51,8 @@ public interface GroupOffsets {
         return commitWithMetadata(group, Committed.of(offsets, Map.of()));
     }
 
-    /** Returns the ids of all groups. There are none on a node of a cluster. */
-    default CompletableFuture<List<String>> groups() {
+    /** Returns the ids of the wanted groups. There are none on a node of a cluster. */
+    default CompletableFuture<List<String>> groups(Predicate<String> isWanted) {
         return CompletableFuture.completedFuture(List.of());
     }
 

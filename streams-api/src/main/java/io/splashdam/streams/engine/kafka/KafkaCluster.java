@@ -28,6 +28,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.Config;
@@ -443,8 +444,8 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
-    public List<String> groups() {
-        return admin.groups();
+    public List<String> groups(Predicate<String> isWanted) {
+        return admin.groups().stream().filter(isWanted).toList();
     }
 
     @Override

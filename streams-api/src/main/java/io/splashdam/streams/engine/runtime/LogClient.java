@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -146,8 +147,8 @@ public interface LogClient {
     /** Opens a partition of a changelog for reading. */
     ChangelogReader changelog(String topic, int partition);
 
-    /** Returns the ids of the groups that this client may describe. */
-    default List<String> groups() {
+    /** Returns the ids of the wanted groups that this client may describe. */
+    default List<String> groups(Predicate<String> isWanted) {
         return List.of();
     }
 
