@@ -71,6 +71,39 @@ class GroupSwapTest {
     }
 
     @Test
+    void limitOfOffsetsAlsoLimitsTheLog() {
+        int admitted = 0;
+        while (admitted < 100 && commitPartitions(admitted + "x".repeat(8_000), 450)) {
+            admitted++;
+        }
+
+        assertThat(node.groups.admin().swappedGroups()).isPositive();
+        assertThat(admitted * 8_000L * 450).isLessThan(128 * node.budgets.offsets().limit());
+    }
+
+    @Test
+    void groupsWithTwentyPartitionsFitForTheWholeRetention() {
+        for (int i = 0; i < RETENTION_MS / 50_000; i++) {
+            assertThat(commitPartitions("console-consumer-" + new UUID(0, i), 20)).isTrue();
+        }
+    }
+
+    private boolean commitPartitions(String groupId, int partitions) {
+        List<PartitionCommit> commits = IntStream.range(0, partitions)
+                .mapToObj(partition -> new PartitionCommit("orders", new UUID(1, 1), partition, 7, 1, ""))
+                .toList();
+        // One batch has no room for many long keys.
+        for (int from = 0; from < partitions; from += 50) {
+            var request = new CommitRequest(
+                    groupId, -1, "", null, -1, commits.subList(from, Math.min(from + 50, partitions)));
+            if (node.answer(node.groups.onBehalfOf(ALICE).commitOffsets(request)).errors().get(0) != NONE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Test
     void swappedGroupsExpireWithoutBeingNamed() throws Exception {
         throwAway(2_000);
 

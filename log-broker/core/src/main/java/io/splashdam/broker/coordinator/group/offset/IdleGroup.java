@@ -35,6 +35,14 @@ public record IdleGroup(
         return offsetsOwner.isNone() ? membersOwner : offsetsOwner;
     }
 
+    /** Returns the size of the keys and values in the log. */
+    int logBytes() {
+        return records.stream()
+                .map(TimedRecord::record)
+                .mapToInt(record -> record.key().length + Objects.requireNonNull(record.value()).length)
+                .sum();
+    }
+
     /** Each key begins with its type and the group id. The id is stored only once. */
     byte[] encode() {
         SchemaWriter out = new SchemaWriter().string(groupId);

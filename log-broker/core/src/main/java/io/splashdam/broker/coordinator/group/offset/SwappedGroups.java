@@ -16,7 +16,7 @@ public final class SwappedGroups {
     /** The number of parts into which the hashes are divided. */
     public static final int BUCKETS = 1_024;
 
-    /** The heap that a group is charged, in addition to one byte for each block. That byte limits the file. */
+    /** The heap that a group is charged, in addition to the bytes that limit its disk space. */
     private static final int GROUP_BYTES = 16;
 
     /** Seconds are compared by their difference, which must fit into an integer. */
@@ -132,7 +132,9 @@ public final class SwappedGroups {
     private void account(IdleGroup group, byte[] content, int sign) {
         count += sign;
         blocks += sign * SwapFile.blocksOf(content.length);
-        ledger.add(group.owner(), (long) sign * (GROUP_BYTES + SwapFile.blocksOf(content.length)));
+        // The log can need far more space than the file, because each of its keys repeats the group id.
+        int diskBlocks = SwapFile.blocksOf(Math.max(content.length, group.logBytes()));
+        ledger.add(group.owner(), (long) sign * (GROUP_BYTES + diskBlocks));
     }
 
     /** Reads the groups of a bucket, and leaves them here. */
