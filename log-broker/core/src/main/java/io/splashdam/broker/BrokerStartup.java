@@ -231,7 +231,7 @@ final class BrokerStartup {
                 loaded.controller()::nextProducerId,
                 new GroupEvents(monitoring.groups()),
                 budgets,
-                () -> new SwapFile(disk, storage.directory().keptBytes()));
+                new SwapFile(disk, storage.directory().keptBytes()));
         Peers peers = loaded.peers();
         return closeOnShutdown(
                 peers == null

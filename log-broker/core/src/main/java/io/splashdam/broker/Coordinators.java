@@ -68,7 +68,7 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
             Supplier<? extends CompletionStage<Long>> producerIds,
             GroupListener groupListener,
             Budgets budgets,
-            Supplier<SwapFile> newSwapFile) {}
+            SwapFile swapFile) {}
 
     private Coordinators(
             Components broker,
@@ -87,7 +87,7 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
                 broker.groupListener(),
                 broker.image(),
                 broker.budgets(),
-                broker.newSwapFile());
+                broker.swapFile());
         markers = new TransactionMarkers(leaders, guards, broker.ring(), groups, broker.clock());
         router = new MarkerRouter(leaders, markers, peers);
         transactions = new TransactionCoordinator(

@@ -107,7 +107,7 @@ final class CoordinatorNode implements TransactionPeers, AutoCloseable {
                         () -> CompletableFuture.completedFuture(nextProducerId++),
                         GroupListener.NONE,
                         Budgets.unlimited(),
-                        GroupCoordinatorFixture::swapFile),
+                        GroupCoordinatorFixture.swapFile()),
                 this);
     }
 

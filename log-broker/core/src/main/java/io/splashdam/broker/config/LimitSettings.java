@@ -97,6 +97,7 @@ final class LimitSettings {
                 // Reports must not take room from the state that clients need.
                 REPORTS.budget(settings, machine, listener),
                 // An administrator must be able to lock out the user who has filled the total.
-                SECURITY.budget(settings, machine, listener));
+                SECURITY.budget(settings, machine, listener),
+                machine.maxHeapBytes());
     }
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds byte arrays outside of the heap. The file has no name and is never forced, so its content must be derived from a
- * log. Owned by the coordinator's thread.
+ * log. All shards of a coordinator share one, so the space of an unloaded shard remains for its next load. Owned by the
+ * coordinator's thread.
  *
  * <pre>
  *  entry   length int32 | CRC-32C int32 | content | unused bytes up to the end of a block
@@ -36,6 +37,7 @@ public final class SwapFile {
     private final Disk disk;
     private final long keptBytes;
     private final BitSet usedBlocks = new BitSet();
+    private final BitSet firstBlocks = new BitSet();
     private @Nullable DiskFile file;
     private int allowedBlocks;
     private int nextBlock;
@@ -56,12 +58,30 @@ public final class SwapFile {
         return (HEADER_BYTES + contentBytes + BLOCK_BYTES - 1) / BLOCK_BYTES;
     }
 
-    /** Writes an entry, and returns its first block. */
-    public int put(byte[] content) throws IOException {
+    /** Returns true if the disk itself is on the heap, so that nothing is gained by writing to it. */
+    public boolean isOnHeap() {
+        return !disk.isDurable();
+    }
+
+    /**
+     * Writes an entry, and returns its first block. Fails only if the file can neither grow nor has a gap for it.
+     *
+     * @param isUrgent true if the file may use half of the space that it must otherwise leave
+     */
+    public int put(byte[] content, boolean isUrgent) throws IOException {
+        try {
+            return write(content, keptBytes);
+        } catch (IOException e) {
+            nextBlock = 0;
+            return write(content, isUrgent ? keptBytes / 2 : keptBytes);
+        }
+    }
+
+    private int write(byte[] content, long leftBytes) throws IOException {
         int blocks = blocksOf(content.length);
         int block = findGap(blocks);
         if (block + blocks > allowedBlocks) {
-            if (disk.usableBytes() - keptBytes < (long) (blocks + GROWTH_BLOCKS) * BLOCK_BYTES) {
+            if (!hasSpace(blocks, leftBytes)) {
                 throw new IOException("No space left in the data directory");
             }
             allowedBlocks = block + blocks + GROWTH_BLOCKS;
@@ -75,8 +95,13 @@ public final class SwapFile {
         entry.putInt(content.length).putInt(crcOf(content)).put(content);
         file.write((long) block * BLOCK_BYTES, entry.clear());
         usedBlocks.set(block, block + blocks);
+        firstBlocks.set(block);
         nextBlock = block + blocks;
         return block;
+    }
+
+    private boolean hasSpace(int blocks, long leftBytes) {
+        return disk.usableBytes() - leftBytes >= ((long) blocks + GROWTH_BLOCKS) * BLOCK_BYTES;
     }
 
     /** Searches from the last entry on. It starts again at the beginning only when a quarter of the file was freed. */
@@ -126,11 +151,16 @@ public final class SwapFile {
         return (int) crc.getValue();
     }
 
-    /** Allows the blocks of an entry to be reused. */
-    public void free(int block, int contentBytes) {
-        usedBlocks.clear(block, block + blocksOf(contentBytes));
-        freedBlocks += blocksOf(contentBytes);
-        if (usedBlocks.isEmpty()) {
+    /** Allows the blocks of an entry to be reused. An empty file is dropped, unless it could not get its space back. */
+    public void free(int block) {
+        int end = block + 1;
+        while (usedBlocks.get(end) && !firstBlocks.get(end)) {
+            end++;
+        }
+        usedBlocks.clear(block, end);
+        firstBlocks.clear(block);
+        freedBlocks += end - block;
+        if (usedBlocks.isEmpty() && hasSpace(allowedBlocks, keptBytes)) {
             clear();
         }
     }
@@ -140,6 +170,7 @@ public final class SwapFile {
         DiskFile dropped = file;
         file = null;
         usedBlocks.clear();
+        firstBlocks.clear();
         allowedBlocks = 0;
         nextBlock = 0;
         try {

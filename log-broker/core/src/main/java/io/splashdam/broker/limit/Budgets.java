@@ -10,6 +10,7 @@ import java.util.List;
  * @param topics the topics with their partitions, and the settings of topics and groups
  * @param reports what applications in other processes report for the console
  * @param security the users, ACLs and quotas
+ * @param heapBytes the maximum heap size
  */
 public record Budgets(
         Budget total,
@@ -20,7 +21,8 @@ public record Budgets(
         Budget fetchSessions,
         Budget topics,
         Budget reports,
-        Budget security) {
+        Budget security,
+        long heapBytes) {
     /** Returns budgets that refuse nothing. */
     public static Budgets unlimited() {
         return new Budgets(
@@ -32,7 +34,8 @@ public record Budgets(
                 Budget.unlimited(),
                 Budget.unlimited(),
                 Budget.unlimited(),
-                Budget.unlimited());
+                Budget.unlimited(),
+                Long.MAX_VALUE);
     }
 
     /** Returns all budgets. */

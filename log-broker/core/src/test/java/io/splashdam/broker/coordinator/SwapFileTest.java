@@ -25,13 +25,13 @@ class SwapFileTest {
         for (int i = 0; i < 20_000; i++) {
             byte[] content = new byte[1 + random.nextInt(2_000)];
             random.nextBytes(content);
-            int block = file.put(content);
+            int block = file.put(content, false);
             entries.add(Map.entry(block, content));
             assertThat(block).isLessThan(2 * 200 * SwapFile.blocksOf(1_000));
             if (entries.size() > 200) {
                 var taken = entries.remove(random.nextInt(entries.size()));
                 assertThat(file.get(taken.getKey())).isEqualTo(taken.getValue());
-                file.free(taken.getKey(), taken.getValue().length);
+                file.free(taken.getKey());
             }
         }
         file.clear();
@@ -44,7 +44,7 @@ class SwapFileTest {
         SwapFile file = new SwapFile(new FileDisk(directory), 0);
         byte[] content = new byte[1_000];
         content[123] = 10;
-        int block = file.put(content);
+        int block = file.put(content, false);
 
         assertThatThrownBy(() -> file.get(block + 1)).hasMessageContaining("damaged");
         assertThatThrownBy(() -> file.get(block + 2)).hasMessageContaining("damaged");

@@ -526,7 +526,7 @@ final class WholeTransactionSimulation {
                 GroupListener.NONE,
                 () -> image,
                 Budgets.unlimited(),
-                GroupCoordinatorFixture::swapFile);
+                GroupCoordinatorFixture.swapFile());
         TransactionCoordinator transactions = new TransactionCoordinator(
                 settings.transaction(),
                 ShardPartitioner.of(2),

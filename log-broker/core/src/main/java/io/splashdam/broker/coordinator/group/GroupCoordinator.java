@@ -81,7 +81,7 @@ public final class GroupCoordinator implements AutoCloseable {
      * @param maxBatchBytes {@code max.message.bytes} of {@code __consumer_offsets}
      * @param random generates member ids; should be hard to predict
      * @param images returns the current cluster metadata; called by the coordinator's thread
-     * @param newSwapFile returns a file for the idle groups of a shard
+     * @param swapFile holds the idle groups
      */
     public GroupCoordinator(
             GroupConfig config,
@@ -91,13 +91,13 @@ public final class GroupCoordinator implements AutoCloseable {
             GroupListener listener,
             Supplier<ClusterImage> images,
             Budgets budgets,
-            Supplier<SwapFile> newSwapFile) {
+            SwapFile swapFile) {
         CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(
                 config.pendingMaxBytes(), maxBatchBytes, CoordinatorRuntimeConfig.RELOAD_BACKOFF_MS);
         this.config = config.consumer();
         this.partitioner = partitioner;
         this.owner = Owner.NONE;
-        this.swap = new GroupSwap(budgets, newSwapFile, random, listener);
+        this.swap = new GroupSwap(budgets, swapFile, random, listener);
         this.runtime = new CoordinatorRuntime<>(
                 limits,
                 () -> new GroupShard(
@@ -202,6 +202,7 @@ public final class GroupCoordinator implements AutoCloseable {
         } else {
             started.close();
         }
+        swap.close();
     }
 
     /** Returns the partition of {@code __consumer_offsets} that stores a group. See {@link ShardPartitioner}. */

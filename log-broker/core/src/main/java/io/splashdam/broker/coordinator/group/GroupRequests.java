@@ -15,10 +15,12 @@ record GroupRequests(CoordinatorRuntime<GroupShard> runtime, ShardPartitioner pa
     /** See {@link CoordinatorRuntime#submit}. */
     <R> CompletionStage<R> submit(
             String groupId, int sizeBytes, Operation<GroupShard, R> operation, Function<ErrorCode, R> failure) {
-        return runtime.submit(partitioner.partitionFor(groupId), sizeBytes, new OnGroup<>(groupId, operation), failure);
+        return runtime.submit(
+                partitioner.partitionFor(groupId), sizeBytes, new OnGroup<>(groupId, operation, failure), failure);
     }
 
-    private record OnGroup<R>(String groupId, Operation<GroupShard, R> operation) implements Operation<GroupShard, R> {
+    private record OnGroup<R>(String groupId, Operation<GroupShard, R> operation, Function<ErrorCode, R> failure)
+            implements Operation<GroupShard, R> {
         @Override
         public Decision prepare(GroupShard shard, ClockReading now) {
             return shard.prepare(groupId, now);
@@ -26,7 +28,9 @@ record GroupRequests(CoordinatorRuntime<GroupShard> runtime, ShardPartitioner pa
 
         @Override
         public Decision decide(GroupShard shard, PendingRequest<R> pendingRequest, ClockReading now) {
-            return operation.decide(shard, pendingRequest, now);
+            return shard.isSwapped(groupId)
+                    ? Decision.respond(pendingRequest, failure.apply(ErrorCode.COORDINATOR_NOT_AVAILABLE))
+                    : operation.decide(shard, pendingRequest, now);
         }
     }
 }

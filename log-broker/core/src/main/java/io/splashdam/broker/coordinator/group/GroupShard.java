@@ -151,7 +151,7 @@ public final class GroupShard implements CoordinatorShard {
         if (isLoaded) {
             return;
         }
-        if (!swap.makeRoomIfGrown(now.nowMs())) {
+        if (!swap.makeRoomIfDue(now.nowMs()) && swap.isHeapAlmostFull()) {
             throw new IllegalStateException(
                     "Expected disk space for the idle groups, but their file cannot be written");
         }
@@ -209,16 +209,21 @@ public final class GroupShard implements CoordinatorShard {
         return decisionBuilder.decision();
     }
 
-    /** Makes room for a request, and swaps its group in. The decision must be applied before the request is handled. */
+    /** Makes room for a request, and swaps its group in if there is room. The decision must be applied before the request is handled. */
     Decision prepare(String groupId, ClockReading now) {
-        swap.makeRoomIfGrown(now.nowMs());
-        IdleGroup swapped = store.contains(groupId) ? null : idle.swapped().take(groupId);
+        boolean hasRoom = swap.makeRoomIfDue(now.nowMs());
+        IdleGroup swapped = hasRoom && !store.contains(groupId) ? idle.swapped().take(groupId) : null;
         if (swapped == null) {
             return Decision.EMPTY;
         }
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         swapIn(swapped, decisionBuilder);
         return decisionBuilder.decision();
+    }
+
+    /** Returns true if a group is in the swap file. Its requests cannot be handled then. */
+    boolean isSwapped(String groupId) {
+        return !store.contains(groupId) && idle.swapped().contains(groupId);
     }
 
     private void swapIn(IdleGroup swapped, DecisionBuilder decisionBuilder) {
@@ -493,11 +498,9 @@ public final class GroupShard implements CoordinatorShard {
     /** Begins a check for expired offsets with the swapped groups. Returns false if none of them is left to check. */
     private boolean expireSwapped(DecisionBuilder decisionBuilder) {
         long nowMs = decisionBuilder.nowMs();
-        swap.makeRoomIfGrown(nowMs);
+        int maxCount = swap.makeRoomIfDue(nowMs) ? MAX_SWAPPED_PER_STEP : 0;
         int count = 0;
-        for (;
-                count < MAX_SWAPPED_PER_STEP && decisionBuilder.recordCount() < OffsetExpiry.MAX_TOMBSTONES_PER_STEP;
-                count++) {
+        for (; count < maxCount && decisionBuilder.recordCount() < OffsetExpiry.MAX_TOMBSTONES_PER_STEP; count++) {
             IdleGroup swapped = idle.swapped().takeExpired(nowMs);
             if (swapped == null) {
                 break;

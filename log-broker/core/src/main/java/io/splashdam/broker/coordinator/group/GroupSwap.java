@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,15 +24,21 @@ import java.util.random.RandomGenerator;
  * out. Those that were used for the shortest time go first, so a stopped application usually keeps its metrics.
  */
 final class GroupSwap {
+    private static final long RETRY_MS = 1_000;
+    private static final long NEVER = Long.MAX_VALUE;
+
     private final Budgets budgets;
-    private final Supplier<SwapFile> newFile;
+    private final SwapFile file;
     private final RandomGenerator random;
     private final GroupListener listener;
     private final List<Growth> growths;
     private final List<IdleGroups> shards = new CopyOnWriteArrayList<>();
     private long hashSeed;
 
-    /** Notices when a sixteenth of the free part of a budget has been used up. */
+    /** Set while the last call of {@link #makeRoom} could not write a group. */
+    private long retryAtMs = NEVER;
+
+    /** Notices when the use of a budget has grown by a sixteenth of its distance from the limit. */
     private static final class Growth {
         private final Budget budget;
         private long thresholdBytes = Long.MAX_VALUE;
@@ -44,9 +49,13 @@ final class GroupSwap {
 
         boolean isReached() {
             long used = budget.used();
-            long stepBytes = Math.max(budget.limit() - used, budget.limit() / 64) / 16;
+            long stepBytes = Math.max(Math.abs(budget.limit() - used), budget.limit() / 64) / 16;
             thresholdBytes = Math.min(thresholdBytes, used + stepBytes);
             return used > thresholdBytes;
+        }
+
+        boolean isAboveLimit() {
+            return budget.used() > budget.limit();
         }
 
         void restart() {
@@ -54,9 +63,9 @@ final class GroupSwap {
         }
     }
 
-    GroupSwap(Budgets budgets, Supplier<SwapFile> newFile, RandomGenerator random, GroupListener listener) {
+    GroupSwap(Budgets budgets, SwapFile file, RandomGenerator random, GroupListener listener) {
         this.budgets = budgets;
-        this.newFile = newFile;
+        this.file = file;
         this.random = random;
         this.listener = listener;
         this.growths =
@@ -64,7 +73,7 @@ final class GroupSwap {
     }
 
     SwappedGroups newSwappedGroups() {
-        return new SwappedGroups(newFile.get(), budgets.offsets(), this::hashOf);
+        return new SwappedGroups(file, budgets.offsets(), this::hashOf);
     }
 
     /** The seed is secret, so that a client cannot choose ids for which many groups must be read. */
@@ -96,22 +105,33 @@ final class GroupSwap {
         return shards.stream().mapToLong(shard -> shard.swapped().blocks()).sum();
     }
 
-    /** Calls {@link #makeRoom} if the state has grown since its last call, and returns its result. */
-    boolean makeRoomIfGrown(long nowMs) {
+    /**
+     * Calls {@link #makeRoom} if the state has grown since its last call, or if that call must be repeated. Returns false
+     * while a limit is exceeded and the file cannot be written.
+     */
+    boolean makeRoomIfDue(long nowMs) {
+        boolean isDue = nowMs >= retryAtMs;
         for (Growth growth : growths) {
-            if (growth.isReached()) {
-                return makeRoom(nowMs);
-            }
+            isDue |= growth.isReached();
         }
-        return true;
+        if (isDue) {
+            makeRoom(nowMs);
+        }
+        return retryAtMs == NEVER || !isAboveLimit();
     }
 
-    /**
-     * Swaps out idle groups of the users that hold too much. Must be called between two decisions. Returns false if a
-     * limit stays exceeded because a file cannot be written.
-     */
-    boolean makeRoom(long nowMs) {
+    /** Returns true if the state of clients has two thirds of the heap. The broker needs the rest. */
+    boolean isHeapAlmostFull() {
+        return budgets.total().used() > budgets.heapBytes() / 3 * 2;
+    }
+
+    /** Swaps out idle groups of the users that hold too much. Must be called between two decisions. */
+    void makeRoom(long nowMs) {
         growths.forEach(Growth::restart);
+        retryAtMs = NEVER;
+        if (file.isOnHeap()) {
+            return;
+        }
         Set<Owner> owners = new HashSet<>(budgets.members().ownersAboveHalf());
         owners.addAll(budgets.offsets().ownersAboveHalf());
         List<Candidate> idle = new ArrayList<>();
@@ -119,22 +139,32 @@ final class GroupSwap {
             shards.forEach(shard -> shard.addCandidates(owners, idle));
         }
         idle.sort(Comparator.comparingLong(Candidate::lifetimeMs));
-        try {
-            for (int i = 0; i < idle.size(); i++) {
-                Candidate each = idle.get(i);
-                if (i < idle.size() / 4 || isAboveHalf(each.owner())) {
-                    each.shard().swapOut(each.groupId(), nowMs);
+        long maxBytes = Long.MAX_VALUE;
+        for (int i = 0; i < idle.size(); i++) {
+            Candidate each = idle.get(i);
+            if (each.sizeBytes() <= maxBytes && (i < idle.size() / 4 || isAboveHalf(each.owner()))) {
+                try {
+                    each.shard().swapOut(each.groupId(), nowMs, isAboveLimit());
+                } catch (IOException e) {
+                    listener.onSwapFailed(e.toString());
+                    retryAtMs = nowMs + RETRY_MS;
+                    // The file may still have gaps for smaller groups.
+                    maxBytes = each.sizeBytes() / 8 * 7;
                 }
             }
-            return true;
-        } catch (IOException e) {
-            listener.onSwapFailed(e.toString());
-            return budgets.members().used() <= budgets.members().limit()
-                    && budgets.offsets().used() <= budgets.offsets().limit();
         }
+    }
+
+    private boolean isAboveLimit() {
+        return growths.stream().anyMatch(Growth::isAboveLimit);
     }
 
     private boolean isAboveHalf(Owner owner) {
         return budgets.members().isAboveHalf(owner) || budgets.offsets().isAboveHalf(owner);
+    }
+
+    /** Releases the file, after all shards were unloaded. */
+    void close() {
+        file.clear();
     }
 }

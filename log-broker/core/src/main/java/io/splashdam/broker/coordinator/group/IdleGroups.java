@@ -32,8 +32,9 @@ final class IdleGroups {
      * Names a group that can be swapped out.
      *
      * @param lifetimeMs the time from its creation to its last use
+     * @param sizeBytes its size on the heap
      */
-    record Candidate(IdleGroups shard, String groupId, Owner owner, long lifetimeMs) {}
+    record Candidate(IdleGroups shard, String groupId, Owner owner, long lifetimeMs, long sizeBytes) {}
 
     IdleGroups(
             GroupStore store,
@@ -58,18 +59,20 @@ final class IdleGroups {
         for (String groupId : expiry.groupIds(each -> owners.contains(memory.ownerOf(each)) && isSwappable(each))) {
             Owner owner = memory.ownerOf(groupId);
             long lifetimeMs = owner.sinceMs() == 0 ? Long.MAX_VALUE : store.lastUseMs(groupId) - owner.sinceMs();
-            into.add(new Candidate(this, groupId, owner, lifetimeMs));
+            into.add(new Candidate(this, groupId, owner, lifetimeMs, sizeOf(groupId)));
         }
     }
 
     private boolean isSwappable(String groupId) {
         ClassicGroup classic = classics.get(groupId);
-        return (classic == null || classic.isUnused())
-                && memory.members().sizeOf(groupId) + memory.offsets().sizeOf(groupId) <= MAX_GROUP_BYTES
-                && store.isIdle(groupId);
+        return (classic == null || classic.isUnused()) && sizeOf(groupId) <= MAX_GROUP_BYTES && store.isIdle(groupId);
     }
 
-    void swapOut(String groupId, long nowMs) throws IOException {
+    private long sizeOf(String groupId) {
+        return memory.members().sizeOf(groupId) + memory.offsets().sizeOf(groupId);
+    }
+
+    void swapOut(String groupId, long nowMs, boolean isUrgent) throws IOException {
         Owner owner = memory.ownerOf(groupId);
         Budget members = memory.members().budget();
         // A swapped group counts for the limit of offsets. One without offsets needs room there, except for a large
@@ -88,7 +91,7 @@ final class IdleGroups {
                 memory.members().ownerOf(groupId),
                 memory.offsets().ownerOf(groupId),
                 store.recordsOfIdle(groupId));
-        swapped.put(group, nowMs, expiry.retentionLeftMs(groupId, nowMs));
+        swapped.put(group, nowMs, expiry.retentionLeftMs(groupId, nowMs), isUrgent);
         store.removeIdle(groupId);
         classics.removeIfUnused(groupId);
         consumers.removeTimersIfUnknown(groupId);

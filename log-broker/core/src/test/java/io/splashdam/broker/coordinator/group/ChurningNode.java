@@ -40,7 +40,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /** The coordinators and the producers of four partitions, with a log in memory and a simulated clock. */
 final class ChurningNode {
@@ -52,7 +51,11 @@ final class ChurningNode {
     Budgets budgets;
     long nowMs;
     ClusterImage image = ClusterImage.empty("c", 1);
-    Supplier<SwapFile> swapFiles = GroupCoordinatorFixture::swapFile;
+    SwapFile swapFile = GroupCoordinatorFixture.swapFile();
+
+    /** Runs whenever a shard reads the metadata, which it does at the end of its load. */
+    Runnable onImageRead = () -> {};
+
     GroupCoordinator groups;
 
     private final MemoryShardLog groupLog = new MemoryShardLog(SHARDS);
@@ -86,9 +89,12 @@ final class ChurningNode {
                 1_000_000,
                 random,
                 GroupListener.NONE,
-                () -> image,
+                () -> {
+                    onImageRead.run();
+                    return image;
+                },
                 budgets,
-                () -> swapFiles.get());
+                swapFile);
         transactions = new TransactionCoordinator(
                 config.transaction(),
                 partitioner,
@@ -105,6 +111,18 @@ final class ChurningNode {
         for (int i = 0; i < partitions.length; i++) {
             partitions[i] = ProducerStates.fromSnapshot(partitions[i].snapshot());
             partitions[i].countIn(budgets.producers().newLedger());
+        }
+        run();
+    }
+
+    /** Unloads the groups and loads them again, as the coordinator does after a failed write. */
+    void reloadGroups() {
+        for (int shard = 0; shard < SHARDS; shard++) {
+            groups.resign(shard);
+        }
+        run();
+        for (int shard = 0; shard < SHARDS; shard++) {
+            groups.elect(shard, 1, groupLog);
         }
         run();
     }

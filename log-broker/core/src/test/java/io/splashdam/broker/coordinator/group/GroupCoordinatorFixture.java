@@ -39,7 +39,7 @@ import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse.FetchedOffset;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.log.disk.MemoryDisk;
+import io.splashdam.broker.simulation.SimulatedDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -128,7 +128,7 @@ public final class GroupCoordinatorFixture {
         SplittableRandom random = new SplittableRandom(seed);
         budgets = BrokerConfig.of(settings).newBudgets(refusal -> {});
         CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(config.pendingMaxBytes(), maxBatchBytes, 1_000);
-        GroupSwap swap = new GroupSwap(budgets, GroupCoordinatorFixture::swapFile, random, GroupListener.NONE);
+        GroupSwap swap = new GroupSwap(budgets, swapFile(), random, GroupListener.NONE);
         coordinator = new GroupCoordinator(
                 new CoordinatorRuntime<>(limits, () -> {
                     GroupShard shard = new GroupShard(
@@ -157,12 +157,11 @@ public final class GroupCoordinatorFixture {
     }
 
     public static SwapFile swapFile() {
-        return new SwapFile(new MemoryDisk(), 0);
+        return new SwapFile(new SimulatedDisk(new SplittableRandom(1)), 0);
     }
 
     static GroupSwap noSwap() {
-        return new GroupSwap(
-                Budgets.unlimited(), GroupCoordinatorFixture::swapFile, new SplittableRandom(1), GroupListener.NONE);
+        return new GroupSwap(Budgets.unlimited(), swapFile(), new SplittableRandom(1), GroupListener.NONE);
     }
 
     static GroupConfig config(int initialRebalanceDelayMs, int maxSize) {

@@ -13,7 +13,9 @@ import io.splashdam.broker.coordinator.group.offset.CommitRequest.PartitionCommi
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.log.disk.DiskSpace;
 import io.splashdam.broker.log.disk.MemoryDisk;
+import io.splashdam.broker.simulation.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +34,11 @@ class GroupSwapTest {
     private static final Owner EVE = Owner.named("User:eve");
     private static final long HOUR_MS = 3_600_000;
     private static final long RETENTION_MS = 7 * 24 * HOUR_MS;
+    private static final long KEPT_BYTES = 32 << 20;
 
     private final ChurningNode node = new ChurningNode(DefaultHeap.dividedBy(50));
+    private final SimulatedDisk disk = new SimulatedDisk(new Random(1));
+    private long usableBytes = Long.MAX_VALUE;
 
     GroupSwapTest() throws Exception {}
 
@@ -78,13 +83,15 @@ class GroupSwapTest {
         }
 
         assertThat(node.groups.admin().swappedGroups()).isPositive();
-        assertThat(admitted * 8_000L * 450).isLessThan(128 * node.budgets.offsets().limit());
+        assertThat(admitted * 8_000L * 450)
+                .isLessThan(128 * node.budgets.offsets().limit());
     }
 
     @Test
     void groupsWithTwentyPartitionsFitForTheWholeRetention() {
         for (int i = 0; i < RETENTION_MS / 50_000; i++) {
-            assertThat(commitPartitions("console-consumer-" + new UUID(0, i), 20)).isTrue();
+            assertThat(commitPartitions("console-consumer-" + new UUID(0, i), 20))
+                    .isTrue();
         }
     }
 
@@ -96,7 +103,10 @@ class GroupSwapTest {
         for (int from = 0; from < partitions; from += 50) {
             var request = new CommitRequest(
                     groupId, -1, "", null, -1, commits.subList(from, Math.min(from + 50, partitions)));
-            if (node.answer(node.groups.onBehalfOf(ALICE).commitOffsets(request)).errors().get(0) != NONE) {
+            if (node.answer(node.groups.onBehalfOf(ALICE).commitOffsets(request))
+                            .errors()
+                            .get(0)
+                    != NONE) {
                 return false;
             }
         }
@@ -136,15 +146,12 @@ class GroupSwapTest {
     void loadNeedsNoMoreHeapThanTheLimit() throws Exception {
         throwAway(3_000);
         List<Long> used = new ArrayList<>();
-        node.swapFiles = () -> {
-            used.add(node.budgets.offsets().used());
-            return GroupCoordinatorFixture.swapFile();
-        };
+        node.onImageRead = () -> used.add(node.budgets.offsets().used());
 
         node.restartWithWholeLogs();
 
         assertThat(used)
-                .hasSize(4)
+                .hasSizeGreaterThanOrEqualTo(4)
                 .allMatch(bytes -> bytes < node.budgets.offsets().limit() * 5 / 8);
         assertThat(node.list()).hasSize(3_000).allMatch(group -> group.owner().equals(ALICE));
     }
@@ -171,8 +178,7 @@ class GroupSwapTest {
 
     @Test
     void withoutDiskSpaceNewGroupsAreRefusedAndNoneIsLost() throws Exception {
-        node.swapFiles = () -> new SwapFile(new MemoryDisk(), Long.MAX_VALUE);
-        node.restart();
+        restartWithSpace(0);
 
         int admitted = 0;
         while (admitted < 1_000 && node.commitOffset(ALICE, "run-" + admitted) == NONE) {
@@ -187,14 +193,97 @@ class GroupSwapTest {
     @Test
     void loadWaitsForDiskSpaceInsteadOfExhaustingTheHeap() throws Exception {
         throwAway(2_000);
-        node.swapFiles = () -> new SwapFile(new MemoryDisk(), Long.MAX_VALUE);
 
-        node.restart();
-        assertThat(node.commitOffset(ALICE, "run-0")).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-        node.swapFiles = GroupCoordinatorFixture::swapFile;
+        restartWithSpace(0);
+        assertThat(node.groups.isLoaded()).isFalse();
+        usableBytes = Long.MAX_VALUE;
         node.pass(60_000);
 
         assertThat(node.list()).hasSize(2_000);
+    }
+
+    @Test
+    void loadWithoutDiskSpaceMayExceedTheLimit() throws Exception {
+        throwAway(700);
+
+        restartWithSpace(0);
+
+        assertThat(node.budgets.offsets().used())
+                .isGreaterThan(node.budgets.offsets().limit());
+        assertThat(node.list()).hasSize(700);
+    }
+
+    @Test
+    void loadUsesTheSpaceThatRecordsLeave() throws Exception {
+        throwAway(2_000);
+
+        restartWithSpace(KEPT_BYTES);
+
+        assertThat(node.list()).hasSize(2_000);
+    }
+
+    @Test
+    void reloadKeepsItsDiskSpace() throws Exception {
+        restartWithSpace(Long.MAX_VALUE);
+        throwAway(2_000);
+        usableBytes = 0;
+
+        node.reloadGroups();
+
+        assertThat(node.list()).hasSize(2_000);
+    }
+
+    @Test
+    void allGroupsCanBeReadOnAFullDisk() throws Exception {
+        restartWithSpace(Long.MAX_VALUE);
+        // These fill the blocks that the file has been granted almost completely.
+        throwAway(4_000);
+        usableBytes = 0;
+
+        for (int i = 0; i < 4_000; i++) {
+            assertThat(node.hasOffset("run-" + i)).isTrue();
+            assertThat(node.budgets.offsets().used())
+                    .isLessThan(node.budgets.offsets().limit());
+        }
+    }
+
+    @Test
+    void groupsStaySwappedWhileNoOthersCanLeaveTheHeap() throws Exception {
+        IntStream.range(0, 1_050).forEach(i -> commitPartitions("run-" + i, 20));
+        // The file gets its first megabyte, which holds 750 groups. The others exceed the limit.
+        disk.onOpen(path -> usableBytes = 0);
+        restartWithSpace(Long.MAX_VALUE);
+        long used = node.budgets.offsets().used();
+
+        List<ErrorCode> errors = IntStream.range(0, 1_050)
+                .mapToObj(i -> node.answer(node.groups.fetchOffsets(FetchOffsetsRequest.of("run-" + i, null)))
+                        .error())
+                .toList();
+
+        assertThat(Set.copyOf(errors)).containsOnly(NONE, ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        assertThat(node.budgets.offsets().used()).isEqualTo(used);
+        usableBytes = Long.MAX_VALUE;
+        node.pass(1_000);
+        assertThat(node.hasOffset("run-" + errors.indexOf(ErrorCode.COORDINATOR_NOT_AVAILABLE)))
+                .isTrue();
+    }
+
+    @Test
+    void brokerInMemoryRefusesGroupsInsteadOfSwappingThem() throws Exception {
+        node.swapFile = new SwapFile(new MemoryDisk(), 0);
+        node.restart();
+
+        IntStream.range(0, 1_000).forEach(i -> node.commitOffset(ALICE, "run-" + i));
+
+        assertThat(node.groups.admin().swappedGroups()).isZero();
+        assertThat(node.budgets.offsets().refusals()).isPositive();
+    }
+
+    private void restartWithSpace(long bytes) throws Exception {
+        usableBytes = bytes;
+        disk.reportSpace(() -> new DiskSpace(Long.MAX_VALUE, usableBytes));
+        node.swapFile = new SwapFile(disk, KEPT_BYTES);
+        node.restart();
     }
 
     /** The same requests go to a node that has room for all groups. Responses and logs must be equal. */

@@ -75,7 +75,7 @@ final class SimulatedBroker {
                 () -> CompletableFuture.completedFuture(cluster.nextId()),
                 GroupListener.NONE,
                 Budgets.unlimited(),
-                GroupCoordinatorFixture::swapFile);
+                GroupCoordinatorFixture.swapFile());
         coordinators = Coordinators.ofCluster(components, peers);
         IsrChannel controller = cluster.observed(machine.session());
         replication = new SimulatedReplication(

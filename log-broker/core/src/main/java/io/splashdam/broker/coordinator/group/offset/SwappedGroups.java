@@ -62,10 +62,10 @@ public final class SwappedGroups {
         return Math.floorMod(hashes.applyAsInt(groupId), BUCKETS);
     }
 
-    /** Adds a group of which nothing expires for the next {@code retentionMs}. */
-    public void put(IdleGroup group, long nowMs, long retentionMs) throws IOException {
+    /** Adds a group of which nothing expires for the next {@code retentionMs}. See {@link SwapFile#put}. */
+    public void put(IdleGroup group, long nowMs, long retentionMs, boolean isUrgent) throws IOException {
         byte[] content = group.encode();
-        int block = file.put(content);
+        int block = file.put(content, isUrgent);
         int bucket = bucketOf(group.groupId());
         int at = buckets[bucket].length;
         buckets[bucket] = Arrays.copyOf(buckets[bucket], at + FIELDS);
@@ -79,8 +79,17 @@ public final class SwappedGroups {
         return (int) Math.floorDiv(timeMs, 1_000);
     }
 
+    /** Returns whether a group is here. It almost never reads if the group is not. */
+    public boolean contains(String groupId) {
+        return find(groupId, false) != null;
+    }
+
     /** Removes a group and returns it. Returns null, almost always without reading, if the group is not here. */
     public @Nullable IdleGroup take(String groupId) {
+        return find(groupId, true);
+    }
+
+    private @Nullable IdleGroup find(String groupId, boolean shouldRemove) {
         if (count == 0) {
             return null;
         }
@@ -92,7 +101,9 @@ public final class SwappedGroups {
                 byte[] content = file.get(entries[at + BLOCK]);
                 IdleGroup group = IdleGroup.decode(content);
                 if (group.groupId().equals(groupId)) {
-                    remove(bucket, at, group, content);
+                    if (shouldRemove) {
+                        remove(bucket, at, group, content);
+                    }
                     return group;
                 }
             }
@@ -121,7 +132,7 @@ public final class SwappedGroups {
 
     private void remove(int bucket, int at, IdleGroup group, byte[] content) {
         int[] entries = buckets[bucket];
-        file.free(entries[at + BLOCK], content.length);
+        file.free(entries[at + BLOCK]);
         System.arraycopy(entries, entries.length - FIELDS, entries, at, FIELDS);
         buckets[bucket] = Arrays.copyOf(entries, entries.length - FIELDS);
         account(group, content, -1);
@@ -145,9 +156,14 @@ public final class SwappedGroups {
         }
     }
 
-    /** Releases the file and the counted memory. */
+    /** Releases the blocks and the counted memory. */
     public void close() {
-        file.clear();
+        for (int[] entries : buckets) {
+            for (int at = 0; at < entries.length; at += FIELDS) {
+                file.free(entries[at + BLOCK]);
+            }
+        }
+        Arrays.fill(buckets, new int[0]);
         ledger.close();
     }
 }
