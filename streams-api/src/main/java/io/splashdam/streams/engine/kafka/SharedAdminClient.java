@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ExecutionException;
@@ -21,11 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
-import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
@@ -218,31 +217,19 @@ final class SharedAdminClient {
                 .toList();
     }
 
-    /** Returns true if any of these groups has members. It does not list empty groups, which may be very many. */
+    /** Returns true if any of these groups has members. */
     // Clients before 4.1 cannot list other groups.
     @SuppressWarnings({"deprecation", "removal"})
     boolean hasMembers(Set<String> groups) {
-        Stream<String> ids;
-        if (ClientVersion.IS_CURRENT) {
-            var options = new ListGroupsOptions().inGroupStates(withMembers(GroupState.class));
-            ids = call("listing groups", client -> client.listGroups(options).all()).stream()
-                    .map(group -> group.groupId());
-        } else {
-            var options = new org.apache.kafka.clients.admin.ListConsumerGroupsOptions()
-                    .inStates(withMembers(org.apache.kafka.common.ConsumerGroupState.class));
-            ids = call(
-                            "listing groups",
-                            client -> client.listConsumerGroups(options).all())
-                    .stream()
-                    .map(group -> group.groupId());
-        }
-        return ids.anyMatch(groups::contains);
-    }
-
-    private static <S> Set<S> withMembers(Class<S> states) {
-        return Stream.of(states.getEnumConstants())
-                .filter(state -> !state.toString().matches("Empty|Dead|Unknown"))
-                .collect(Collectors.toSet());
+        Stream<Optional<?>> states = ClientVersion.IS_CURRENT
+                ? call("listing groups", client -> client.listGroups().all()).stream()
+                        .filter(group -> groups.contains(group.groupId()))
+                        .map(group -> group.groupState())
+                : call("listing groups", client -> client.listConsumerGroups().all()).stream()
+                        .filter(group -> groups.contains(group.groupId()))
+                        .map(group -> group.state());
+        return states.flatMap(Optional::stream)
+                .anyMatch(state -> !state.toString().matches("Empty|Dead"));
     }
 
     /** Sends a request without waiting for its result. A failure is only logged. */
