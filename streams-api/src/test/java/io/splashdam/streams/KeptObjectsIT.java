@@ -73,24 +73,25 @@ class KeptObjectsIT {
                 .repartition(Repartitioned.with(STRING, amounts));
         KGroupedStream<String, Amount> grouped = keyed.groupByKey(Grouped.with(STRING, amounts));
         Duration year = Duration.ofDays(365);
-        KStream<String, Amount> sums =
-                switch (kind) {
-                    case "table" -> grouped.reduce(Amount::plus).toStream();
-                    case "window" ->
-                        grouped.windowedBy(TimeWindows.ofSizeWithNoGrace(year))
-                                .reduce(Amount::plus)
-                                .toStream((window, sum) -> window.key());
-                    case "session" ->
-                        grouped.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(year))
-                                .reduce(Amount::plus)
-                                .toStream((window, sum) -> window.key());
-                    default -> {
-                        builder.addStateStore(Stores.keyValueStoreBuilder(
-                                Stores.persistentKeyValueStore("sums"), STRING, amounts));
-                        yield keyed.process(Adding::new, "sums");
-                    }
-                };
-        sums.filter((key, sum) -> sum != null).mapValues(sum -> "" + sum.cents()).to("out", Produced.with(STRING, STRING));
+        KStream<String, Amount> sums = switch (kind) {
+            case "table" -> grouped.reduce(Amount::plus).toStream();
+            case "window" ->
+                grouped.windowedBy(TimeWindows.ofSizeWithNoGrace(year))
+                        .reduce(Amount::plus)
+                        .toStream((window, sum) -> window.key());
+            case "session" ->
+                grouped.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(year))
+                        .reduce(Amount::plus)
+                        .toStream((window, sum) -> window.key());
+            default -> {
+                builder.addStateStore(
+                        Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore("sums"), STRING, amounts));
+                yield keyed.process(Adding::new, "sums");
+            }
+        };
+        sums.filter((key, sum) -> sum != null)
+                .mapValues(sum -> "" + sum.cents())
+                .to("out", Produced.with(STRING, STRING));
     }
 
     private static final class Adding extends ContextualProcessor<String, Amount, String, Amount> {

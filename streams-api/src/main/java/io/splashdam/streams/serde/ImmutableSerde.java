@@ -1,10 +1,10 @@
 package io.splashdam.streams.serde;
 
-import org.apache.kafka.common.serialization.Deserializer;
-import org.apache.kafka.common.serialization.Serializer;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
 
 /**
  * Declares that the objects of a serde can stand for their bytes. Stores and repartitionings within a process then keep

@@ -1,6 +1,5 @@
 package io.splashdam.streams.serde;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -84,7 +84,9 @@ class ImmutableSerdeTest {
     @Test
     void theDriverFindsALossySerde() {
         Serde<Basket> lossy = SimpleSerde.of(
-                basket -> String.join(",", basket.items()).toLowerCase(Locale.ROOT).getBytes(UTF_8),
+                basket -> String.join(",", basket.items())
+                        .toLowerCase(Locale.ROOT)
+                        .getBytes(UTF_8),
                 bytes -> new Basket(List.of(new String(bytes, UTF_8).split(","))));
 
         assertThatThrownBy(() -> collect(ImmutableSerde.of(lossy), ImmutableSerdeTest::withItem))

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.operator;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**

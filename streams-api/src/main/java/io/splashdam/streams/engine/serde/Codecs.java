@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.serde;
 
-import io.splashdam.streams.serde.ImmutableSerde;
 import io.splashdam.streams.kstream.SessionWindowedDeserializer;
 import io.splashdam.streams.kstream.SessionWindowedSerializer;
 import io.splashdam.streams.kstream.TimeWindowedDeserializer;
 import io.splashdam.streams.kstream.TimeWindowedSerializer;
 import io.splashdam.streams.kstream.Windowed;
+import io.splashdam.streams.serde.ImmutableSerde;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -39,10 +39,13 @@ public final class DeclarationCheck {
         byte[] bytes = bytes(codec, value);
         Object copy = codec.deserialize(bytes, 0, bytes.length);
         if (!value.equals(copy)) {
-            throw broken(codec, value + " is read back as " + copy + ", which is not equal. Correct the serde or equals()");
+            throw broken(
+                    codec, value + " is read back as " + copy + ", which is not equal. Correct the serde or equals()");
         }
         if (!Arrays.equals(bytes, bytes(codec, copy))) {
-            throw broken(codec, value + " and its copy " + copy + " have different bytes. Write sets and maps in a fixed order");
+            throw broken(
+                    codec,
+                    value + " and its copy " + copy + " have different bytes. Write sets and maps in a fixed order");
         }
         if (watched.size() == WATCHED_VALUES) {
             watched.removeFirst();

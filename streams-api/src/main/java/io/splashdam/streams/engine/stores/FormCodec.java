@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.HeadersCodec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.state.AggregationWithHeaders;
 import io.splashdam.streams.state.ValueAndTimestamp;
 import io.splashdam.streams.state.ValueTimestampHeaders;

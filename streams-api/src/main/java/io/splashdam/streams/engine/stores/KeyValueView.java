@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.RawStore;
@@ -8,6 +7,7 @@ import io.splashdam.state.StateCursor;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.KeyValueStore;

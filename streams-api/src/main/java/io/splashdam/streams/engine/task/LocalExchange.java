@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.state.ObjectSizes;
-import java.util.Objects;
+import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

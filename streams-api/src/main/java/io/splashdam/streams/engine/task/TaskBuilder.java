@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.serde.DeclarationCheck;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
@@ -27,6 +26,7 @@ import io.splashdam.streams.engine.operator.TaskThread;
 import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.DeclarationCheck;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.time.CallStages;

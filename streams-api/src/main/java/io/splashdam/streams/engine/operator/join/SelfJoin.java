@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.join;
 
-import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.SlotList;
@@ -13,6 +12,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.kstream.JoinWindows;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.join;
 
-import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.RawWindowStore;
@@ -15,6 +14,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.kstream.JoinWindows;
 import java.util.ArrayList;
@@ -126,7 +126,8 @@ public final class StreamStreamJoin implements Operator {
         this.otherKeySerde = context.keyCodec(plan.other().store(), plan.other().keySerde());
         this.valueSerde = context.valueCodec(plan.mine().store(), plan.mine().valueSerde());
         this.otherValues = new StoreValues(
-                context.store(plan.other().store()), context.valueCodec(plan.other().store(), plan.other().valueSerde()));
+                context.store(plan.other().store()),
+                context.valueCodec(plan.other().store(), plan.other().valueSerde()));
         others.keepIndex(plan.windows().size());
         if (plan.waiting() != null && plan.isLeft()) {
             taskProgress.keepTime(plan.waiting(), time::streamTimeMs, time::advance);

@@ -20,7 +20,10 @@ public final class StoredFields {
         }
         int prefixBytes = store.spec().layout().prefixBytes();
         return Field.of(
-                store.arena(), store.valueAt(slot) + prefixBytes, store.valueLength(slot) - prefixBytes, values.codec());
+                store.arena(),
+                store.valueAt(slot) + prefixBytes,
+                store.valueLength(slot) - prefixBytes,
+                values.codec());
     }
 
     /** Returns the value of a loaded slot. It stays the same if the store or the object of another copy changes. */

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.table;
 
-import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.RawStore;
@@ -17,6 +16,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StoreExpiry;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.StoreValues;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

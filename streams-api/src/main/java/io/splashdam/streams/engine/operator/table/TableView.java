@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.table;
 
-import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.RawStore;
@@ -12,6 +11,7 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.stores.SharedStore;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -54,7 +54,9 @@ public interface TableView {
         /** Returns the value of a loaded slot, which begins with its timestamp. */
         static Found in(StoreValues values, int slot) {
             RawStore store = values.store();
-            return store.isPresent(slot) ? new Found(StoredFields.view(values, slot), store.timestampMs(slot)) : NOTHING;
+            return store.isPresent(slot)
+                    ? new Found(StoredFields.view(values, slot), store.timestampMs(slot))
+                    : NOTHING;
         }
 
         static Found in(byte[] bytes, int at, int length, Codec<?> codec) {
@@ -189,9 +191,7 @@ public interface TableView {
             if (version == Version.LATEST && store.isPresent(slot)) {
                 cached.onJoined(slot);
             }
-            return version == Version.LATEST || store.isUnexpired(slot)
-                    ? Found.in(values, slot)
-                    : Found.NOTHING;
+            return version == Version.LATEST || store.isUnexpired(slot) ? Found.in(values, slot) : Found.NOTHING;
         }
 
         @Override

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.operator.table;
 
-import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.VersionedStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.StoreValues;
 
 /** Reads a versioned table. Owned by the task's thread. */
 final class VersionedLookup implements TableView.Lookup {

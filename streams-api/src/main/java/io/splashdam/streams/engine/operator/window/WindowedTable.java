@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.streams.engine.operator.table.StoredFields;
-import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
@@ -15,7 +13,9 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.CachedChanges;
+import io.splashdam.streams.engine.operator.table.StoredFields;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.time.Emit;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.HeldTimes;
