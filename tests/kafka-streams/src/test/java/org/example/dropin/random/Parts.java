@@ -70,6 +70,7 @@ final class Parts {
     Restart restart = Restart.NONE;
 
     private final boolean hasOwnSerdes;
+    private final boolean hasInexactSerdes;
     private final List<KStream<String, String>> streams = new ArrayList<>();
     private final List<KTable<String, String>> tables = new ArrayList<>();
     private final List<KStream<String, String>> recordedSources = new ArrayList<>();
@@ -90,6 +91,8 @@ final class Parts {
         this.choices = choices;
         this.isOnBroker = isOnBroker;
         this.hasOwnSerdes = choices.option(3, "own serdes");
+        // On a broker, the time of a commit would decide how often an inexact serde converts a value.
+        this.hasInexactSerdes = hasOwnSerdes && !isOnBroker && choices.option(2, "inexact serdes");
         this.isOptimized = choices.option(4, "optimized");
         // RocksDB makes Kafka Streams many times slower.
         this.usesRocksDb = choices.option(25, "RocksDB");
@@ -128,6 +131,10 @@ final class Parts {
         Map<String, Runnable> steps = new TreeMap<>(new StreamSteps(this, choices, functions).all());
         steps.putAll(new TableSteps(this, choices, functions).all());
         steps.putAll(new AggregationSteps(this, choices, functions).all());
+        if (hasInexactSerdes) {
+            // Kafka Streams serializes values for their hashes. It then drops results, or gives them further headers.
+            steps.remove("foreign-key join");
+        }
         for (int i = choices.below(MAX_STEPS); i >= 0 || inputs.isEmpty(); i--) {
             String step = choices.of(List.copyOf(steps.keySet()));
             choices.note("\n" + step + ":");
@@ -338,8 +345,7 @@ final class Parts {
         if (!hasOwnSerdes || !choices.option(3, "tagged")) {
             return null;
         }
-        // On a broker, the time of a commit would decide how often an inexact serde converts a value.
-        return !isOnBroker && choices.option(2, "inexact") ? choices.of(Tagged.INEXACT) : Tagged.TEXT;
+        return hasInexactSerdes ? choices.of(Tagged.INEXACT) : Tagged.TEXT;
     }
 
     <S extends StateStore> Materialized<String, Long, S> forCounts(Materialized<String, Long, S> store) {
