@@ -132,7 +132,7 @@ final class Parts {
         steps.putAll(new TableSteps(this, choices, functions).all());
         steps.putAll(new AggregationSteps(this, choices, functions).all());
         if (hasInexactSerdes) {
-            // Kafka Streams serializes values for their hashes. It then drops results, or gives them further headers.
+            // Kafka Streams drops results if a value has another hash after it has been read from its store.
             steps.remove("foreign-key join");
         }
         for (int i = choices.below(MAX_STEPS); i >= 0 || inputs.isEmpty(); i--) {

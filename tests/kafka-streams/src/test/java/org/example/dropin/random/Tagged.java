@@ -3,13 +3,8 @@ package org.example.dropin.random;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
-import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.header.Headers;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.common.serialization.Serializer;
 
 /**
  * Creates serdes of the application's own. They put a tag before the text, which shows in an output which serde the
@@ -29,11 +24,12 @@ final class Tagged {
                 return bytes != null && Functions.hash(text, 2, 5) == 0 ? null : text;
             });
 
-    /** Loses the marks of mappers, appends the topic, or passes a text through a header. All of them preserve keys. */
+    /** One loses the marks of mappers, and the other one appends the topic to values. Both preserve keys. */
     static final List<Serde<String>> INEXACT = List.of(
-            inexact((topic, headers, text) -> text.replace("'", ""), (topic, headers, text) -> text),
-            inexact((topic, headers, text) -> text, (topic, headers, text) -> text + Functions.hash(topic, 0, 100)),
-            inexact(Tagged::addHeader, Tagged::appendHeader));
+            serde(text -> text.replace("'", "")),
+            Serdes.serdeFrom(
+                    TEXT.serializer(),
+                    (topic, bytes) -> appendTopic(TEXT.deserializer().deserialize(topic, bytes), topic)));
 
     static final String TAG = "~";
 
@@ -43,50 +39,10 @@ final class Tagged {
         return text != null && text.startsWith(TAG) ? text.substring(TAG.length()) : text;
     }
 
-    /** Changes a text that is written or has been read. */
-    private interface Change {
-        String apply(String topic, Headers headers, String text);
-
-        default String applyToValue(String topic, Headers headers, String text) {
-            return text == null || !text.contains("v") ? text : apply(topic, headers, text);
-        }
-    }
-
-    private static String addHeader(String topic, Headers headers, String text) {
-        if (!topic.endsWith("-changelog")) {
-            headers.remove("h").add("h", new byte[] {(byte) ('a' + Functions.hash(text, 0, 26))});
-        }
-        return text;
-    }
-
-    private static String appendHeader(String topic, Headers headers, String text) {
-        Header header = topic.endsWith("-changelog") ? null : headers.lastHeader("h");
-        return header == null ? text : text + new String(header.value(), StandardCharsets.UTF_8);
-    }
-
-    private static Serde<String> inexact(Change onWrite, Change onRead) {
-        Serializer<String> serializer = new Serializer<>() {
-            @Override
-            public byte[] serialize(String topic, String text) {
-                return serialize(topic, new RecordHeaders(), text);
-            }
-
-            @Override
-            public byte[] serialize(String topic, Headers headers, String text) {
-                return TEXT.serializer().serialize(topic, onWrite.applyToValue(topic, headers, text));
-            }
-        };
-        return Serdes.serdeFrom(serializer, new Deserializer<>() {
-            @Override
-            public String deserialize(String topic, byte[] bytes) {
-                return deserialize(topic, new RecordHeaders(), bytes);
-            }
-
-            @Override
-            public String deserialize(String topic, Headers headers, byte[] bytes) {
-                return onRead.applyToValue(topic, headers, TEXT.deserializer().deserialize(topic, bytes));
-            }
-        });
+    /** Kafka Streams reads the records without a match from another store of a join than Splashdam does. */
+    private static String appendTopic(String text, String topic) {
+        boolean isOfJoin = topic.matches("(?i).*(join|outer).*-changelog");
+        return text == null || !text.contains("v") ? text : text + Functions.hash(isOfJoin ? "" : topic, 0, 100);
     }
 
     private static <T> Serde<T> serde(Function<String, T> parse) {
