@@ -321,7 +321,12 @@ public final class DslStream<K, V> implements KStream<K, V> {
                         .source()
                 : node;
         return graph.sourceTable(
-                name, parent, StoredTable.of(store, materialized, keys, values), materialized, keys, values);
+                name,
+                parent,
+                StoredTable.inheriting(graph, store, materialized, keys, values),
+                materialized,
+                keys,
+                values);
     }
 
     @Override

@@ -18,6 +18,16 @@ public record StoredTable(AggregateStore kept, StoreSpec spec) {
                 MaterializedStores.logged(how, new StoreSpec(name, ValueLayout.TIMESTAMPED, true, how.shape())));
     }
 
+    /** Returns a store for which Kafka Streams uses the default serdes, although its table has those of its input. */
+    static StoredTable inheriting(
+            Graph graph, String name, Materialized<?, ?, ?> how, @Nullable Serde<?> keys, @Nullable Serde<?> values) {
+        return of(
+                name,
+                how,
+                how.keySerde() != null ? how.keySerde() : graph.inherited(keys),
+                how.valueSerde() != null ? how.valueSerde() : graph.inherited(values));
+    }
+
     StoreShape shape() {
         return spec.shape();
     }

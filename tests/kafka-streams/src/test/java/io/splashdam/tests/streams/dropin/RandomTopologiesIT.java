@@ -25,7 +25,7 @@ class RandomTopologiesIT {
 
     @Test
     void aFewSeedsHaveTheSameTranscripts() throws Exception {
-        compare(25);
+        compare(40);
     }
 
     @Test
