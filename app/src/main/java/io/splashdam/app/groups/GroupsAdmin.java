@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -41,6 +42,9 @@ final class GroupsAdmin {
     private final String bootstrap;
     private final TopicOffsets topics;
 
+    /** Has the types of the groups, so that a command for all of them does not list them again for each. */
+    private final Map<String, Listed> lastListed = new HashMap<>();
+
     GroupsAdmin(Admin admin, String bootstrap) {
         this.admin = admin;
         this.bootstrap = bootstrap;
@@ -54,7 +58,7 @@ final class GroupsAdmin {
 
     List<Listed> list() {
         Collection<GroupListing> groups = KafkaFailures.await(admin.listGroups().all(), "listing groups", bootstrap);
-        return groups.stream()
+        List<Listed> all = groups.stream()
                 .sorted(Comparator.comparing(GroupListing::groupId))
                 .map(g -> new Listed(
                         g.groupId(),
@@ -62,6 +66,8 @@ final class GroupsAdmin {
                         g.protocol(),
                         g.groupState().map(Object::toString).orElse("")))
                 .toList();
+        all.forEach(each -> lastListed.put(each.group(), each));
+        return all;
     }
 
     List<State> states(Collection<String> groups) {
@@ -152,8 +158,7 @@ final class GroupsAdmin {
 
     /** Fails if the group has members, because they would overwrite the new offsets. */
     void requireEmpty(String group) {
-        var all = list().stream().filter(g -> g.group().equals(group)).toList();
-        if (!all.isEmpty() && !description(group).members().isEmpty()) {
+        if (listed(group) != null && !description(group).members().isEmpty()) {
             throw new CommandFailure(
                     ExitCode.CONFLICT, "group '" + group + "' has members at " + bootstrap, "stop its consumers first");
         }
@@ -175,12 +180,16 @@ final class GroupsAdmin {
         return committed(group).keySet();
     }
 
+    private @Nullable Listed listed(String group) {
+        if (!lastListed.containsKey(group)) {
+            list();
+        }
+        return lastListed.get(group);
+    }
+
     /** Describes a group. Classic groups of other clients, such as Kafka Connect, need a separate request. */
     private DescribedGroup description(String group) {
-        Listed listed = list().stream()
-                .filter(g -> g.group().equals(group))
-                .findFirst()
-                .orElse(new Listed(group, "", "consumer", ""));
+        Listed listed = Objects.requireNonNullElse(listed(group), new Listed(group, "", "consumer", ""));
         String operation = "describing group '" + group + "'";
         boolean isOfConsumers = listed.protocol().isEmpty() || listed.protocol().equals("consumer");
         if (isOfConsumers) {
