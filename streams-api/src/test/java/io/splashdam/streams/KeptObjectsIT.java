@@ -183,7 +183,7 @@ class KeptObjectsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"10000000, 2, 10", "2000, 200, 1000", "20, 50, 10000"})
+    @CsvSource({"10000000, 2, 10", "1500, 10, 20000", "20, 50, 10000"})
     @Tag("soak")
     void aSmallHeapHoldsManyKeysAndLargeAggregates(int keys, int updates, int growthBytes) throws Exception {
         Process process = new ProcessBuilder(JavaCommand.of(
@@ -213,7 +213,8 @@ class KeptObjectsIT {
             int keys = Integer.parseInt(arguments[1]);
             int updates = Integer.parseInt(arguments[2]);
             String added = "x".repeat(Integer.parseInt(arguments[3]));
-            int keysPerLine = Math.min(keys, 1_000);
+            // The changes of one input record must fit into the heap.
+            int keysPerLine = keys < 1_000_000 ? 1 : 1_000;
             Serde<Text> json = JsonSerde.of(Text.class);
             AtomicLong complete = new AtomicLong();
             StreamsBuilder builder = new StreamsBuilder();

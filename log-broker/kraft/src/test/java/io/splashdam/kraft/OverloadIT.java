@@ -46,19 +46,23 @@ class OverloadIT {
     }
 
     private static Partition create(String name) throws Exception {
+        return create(name, 1, Map.of());
+    }
+
+    private static Partition create(String name, int leaderId, Map<String, String> settings) throws Exception {
         try (var admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
-            admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(1, 2)))
-                            .configs(Map.of("max.message.bytes", "" + MAX_REQUEST_BYTES))))
+            admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(leaderId, 3 - leaderId)))
+                            .configs(settings)))
                     .all()
                     .get();
         }
         return await().atMost(Duration.ofSeconds(60))
                 .until(
                         () -> {
-                            TopicImage topic = cluster.broker(1).image().topic(name);
+                            TopicImage topic = cluster.broker(leaderId).image().topic(name);
                             return topic == null
                                     ? null
-                                    : cluster.broker(1).partitions().leader(topic.id(), 0);
+                                    : cluster.broker(leaderId).partitions().leader(topic.id(), 0);
                         },
                         leader -> leader != null);
     }
@@ -74,12 +78,13 @@ class OverloadIT {
 
     @Test
     void aTransactionThatWaitsForItsCoordinatorDoesNotStopOtherProducers() throws Exception {
-        Partition leader = create("mixed");
+        // The large record widens the window of its leader, which the other tests must not have.
+        Partition leader = create("mixed", 2, Map.of("max.message.bytes", "" + MAX_REQUEST_BYTES));
         var released = new CompletableFuture<Void>();
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers", cluster.bootstrap(), "transactional.id", "slow", "max.request.size", 4 << 20);
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
-                Socket other = Requests.connect(cluster.address(1))) {
+                Socket other = Requests.connect(cluster.address(2))) {
             producer.initTransactions();
             producer.beginTransaction();
             var coordinators =
