@@ -32,7 +32,7 @@ record NetMetrics(String name, SocketListener listener, SharedLimits limits, Api
                 name);
         page.gauge(
                         "kafka_server_delayedoperationpurgatory_purgatorysize",
-                        "Waiting requests: Produce waits for the disk, Fetch for records (PurgatorySize).")
+                        "Waiting requests: Produce waits for the disk or the followers, Fetch for records (PurgatorySize).")
                 .add(router.waitingFetchCount(), "delayedoperation", "Fetch", "listener", name);
     }
 }

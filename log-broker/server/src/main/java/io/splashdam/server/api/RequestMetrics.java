@@ -105,7 +105,7 @@ public final class RequestMetrics implements RequestListener, MetricSource {
         OfApi produce = byKey.get(PRODUCE);
         page.gauge(
                         "kafka_server_delayedoperationpurgatory_purgatorysize",
-                        "Waiting requests: Produce waits for the disk, Fetch for records (PurgatorySize).")
+                        "Waiting requests: Produce waits for the disk or the followers, Fetch for records (PurgatorySize).")
                 .add(
                         produce == null ? 0 : Math.max(0, produce.begun.value() - produce.ended.value()),
                         "delayedoperation",
