@@ -321,12 +321,7 @@ public final class DslStream<K, V> implements KStream<K, V> {
                         .source()
                 : node;
         return graph.sourceTable(
-                name,
-                parent,
-                StoredTable.inheriting(graph, store, materialized, keys, values),
-                materialized,
-                keys,
-                values);
+                name, parent, StoredTable.inheriting(store, materialized, keys, values), materialized, keys, values);
     }
 
     @Override

@@ -180,7 +180,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
             graph.addProcessor(name, node, TableMap.of(mapper, isDropping, demand));
             return new DslTable<>(graph, name, keys, values, null, TableOrigin.mapped(origin, mapper, demand));
         }
-        StoredTable table = StoredTable.inheriting(graph, materialized.named().name(), materialized, keys, values);
+        StoredTable table = StoredTable.inheriting(materialized.named().name(), materialized, keys, values);
         graph.addProcessor(
                 name,
                 node,
@@ -235,7 +235,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
             return new DslTable<>(
                     graph, name, keys, values, null, TableOrigin.transformed(origin, maker, stores, demand));
         }
-        StoredTable table = StoredTable.inheriting(graph, materialized.named().name(), materialized, keys, values);
+        StoredTable table = StoredTable.inheriting(materialized.named().name(), materialized, keys, values);
         graph.addProcessor(
                 name,
                 node,

@@ -4,6 +4,7 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.kstream.Materialized;
 import org.apache.kafka.common.serialization.Serde;
@@ -20,12 +21,8 @@ public record StoredTable(AggregateStore kept, StoreSpec spec) {
 
     /** Returns a store for which Kafka Streams uses the default serdes, although its table has those of its input. */
     static StoredTable inheriting(
-            Graph graph, String name, Materialized<?, ?, ?> how, @Nullable Serde<?> keys, @Nullable Serde<?> values) {
-        return of(
-                name,
-                how,
-                how.keySerde() != null ? how.keySerde() : graph.inherited(keys),
-                how.valueSerde() != null ? how.valueSerde() : graph.inherited(values));
+            String name, Materialized<?, ?, ?> how, @Nullable Serde<?> keys, @Nullable Serde<?> values) {
+        return Profile.isKafkaStreams() ? of(name, how, how.keySerde(), how.valueSerde()) : of(name, how, keys, values);
     }
 
     StoreShape shape() {
