@@ -1,16 +1,24 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.ring.AppendCallback;
+import io.splashdam.broker.partition.AppendRule;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.log.directory.Batches;
+import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.partition.Backpressure.Reservation;
 import io.splashdam.broker.partition.Backpressure.Sender;
 import io.splashdam.broker.partition.Leadership;
+import io.splashdam.broker.replication.FollowerFetch;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BackpressureTest {
     private static final int WINDOW_BYTES = 1 << 20;
+    private static final int UNLIMITED = 1_000;
 
     private final CoordinatorNode node = new CoordinatorNode();
     private final List<String> outcomes = new ArrayList<>();
@@ -34,6 +42,70 @@ class BackpressureTest {
         open.cancel();
 
         assertThat(outcomes).containsExactly("closed false", "open true");
+    }
+
+    @Test
+    void acksOneIsAheadOfTheNeededFollowerByFiveWindowsAndDoesNotWaitForAnother() {
+        Leadership leader = leadWithStoppedFollowers();
+        node.setIsr(CoordinatorNode.A, 1, 2, 3);
+        appendToTheLog();
+
+        assertThat(acknowledgedWindows(leader)).isEqualTo(5);
+        assertThat(outcomes).isEmpty();
+
+        fetchAllAsFollower2(leader);
+        assertThat(outcomes).containsExactly("acks=1 true");
+    }
+
+    @Test
+    void acksOneDoesNotWaitForTheBacklogOfAnOutage() {
+        Leadership leader = leadWithStoppedFollowers();
+        appendToTheLog();
+        node.setIsr(CoordinatorNode.A, 1);
+        assertThat(acknowledgedWindows(leader)).isEqualTo(UNLIMITED);
+
+        node.setIsr(CoordinatorNode.A, 1, 2);
+        assertThat(acknowledgedWindows(leader)).isEqualTo(UNLIMITED);
+
+        fetchAllAsFollower2(leader);
+        appendToTheLog();
+        assertThat(acknowledgedWindows(leader)).isEqualTo(5);
+    }
+
+    private Leadership leadWithStoppedFollowers() {
+        node.elect(CoordinatorNode.A, 1);
+        node.isFollowerFetching = false;
+        return node.partition(CoordinatorNode.A).leadership();
+    }
+
+    private void appendToTheLog() {
+        ByteBuffer batch = Batches.of(1, 10, 0);
+        Partition partition = node.partition(CoordinatorNode.A);
+        node.ring.tryAppend(partition, batch, AppendRule.ACKS_LEADER, new AppendCallback() {
+            @Override
+            public void onAppended(long baseOffset, long logAppendTimeMs) {}
+
+            @Override
+            public void onRejected(ErrorCode error, String message) {
+                outcomes.add(message);
+            }
+        });
+    }
+
+    private void fetchAllAsFollower2(Leadership leader) {
+        leader.onFetch(new FollowerFetch(2, 1, node.partition(CoordinatorNode.A).flushedEnd(), 0));
+    }
+
+    /** Writes with acks=1 until a request has to wait. */
+    private int acknowledgedWindows(Leadership leader) {
+        for (int count = 0; count < UNLIMITED; count++) {
+            var part = new Reservation(leader, WINDOW_BYTES, false);
+            if (!admit(new Sender(), "acks=1", part)) {
+                return count;
+            }
+            part.onAcknowledged();
+        }
+        return UNLIMITED;
     }
 
     private boolean admit(Sender sender, String name, Reservation part) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Slows producers to the rate of the replicas that they wait for (ADR 104). A request waits before its append while the
  * {@link ReplicationWindow} of one of its partitions is full. Appends that wait for the same replicas share a window.
+ * Appends with {@code acks=1} use the window of the leader's disk, and then a wider one until enough replicas have them.
  * Each connection has at most one waiting request, and the connections get equal shares of the bytes.
  *
  * <p>Methods are synchronized, because the fetches of followers make room on any thread. No method takes the lock of a
@@ -31,7 +32,7 @@ public final class Backpressure {
 
     private final ReplicationWindow.Limits limits;
     private final LongSupplier clockMs;
-    private final Map<Set<Integer>, ReplicationWindow> windows = new HashMap<>();
+    private final Map<Set<Integer>, Windows> windows = new HashMap<>();
 
     /** The window of the appends that wait for no follower. */
     private final ReplicationWindow ownDisk;
@@ -46,6 +47,9 @@ public final class Backpressure {
         /** Called once. After a refusal, the later requests of the connection must not be appended either. */
         void onWaited(boolean isAdmitted);
     }
+
+    /** Holds the windows of the partitions that have the same in-sync replicas. */
+    record Windows(ReplicationWindow acksAll, ReplicationWindow acksOne) {}
 
     /** @param turn orders the requests as in self-clocked fair queueing: a small one need not wait for all large ones */
     private record Request(
@@ -127,6 +131,15 @@ public final class Backpressure {
             leadership.releaseAtCommit(this);
         }
 
+        /** Called when the request has succeeded. Batches that have not waited for the followers must still be copied. */
+        public void onAcknowledged() {
+            onCommitted();
+            if (!isAcksAll) {
+                isAppended = true;
+                leadership.reserveUntilCopied(this);
+            }
+        }
+
         /** Called when the request has failed. Batches that are in the log stay reserved, as they must still be copied. */
         public void onRejected() {
             if (!isAppended) {
@@ -145,9 +158,12 @@ public final class Backpressure {
         }
     }
 
-    /** Returns the window of the partitions with these in-sync replicas. */
-    synchronized ReplicationWindow windowOf(Set<Integer> isr) {
-        return windows.computeIfAbsent(isr, any -> new ReplicationWindow(limits, clockMs.getAsLong()));
+    synchronized Windows windowsOf(Set<Integer> isr) {
+        return windows.computeIfAbsent(
+                isr,
+                any -> new Windows(
+                        new ReplicationWindow(limits, clockMs.getAsLong()),
+                        new ReplicationWindow(limits.forAcksOne(), clockMs.getAsLong())));
     }
 
     private synchronized boolean admit(List<Reservation> parts, Sender sender, long timeoutMs, Listener listener) {
@@ -173,21 +189,27 @@ public final class Backpressure {
     }
 
     private boolean tryReserve(List<Reservation> parts, boolean isOvertaking, long nowMs) {
+        double usable = isOvertaking ? 1 - KEPT_FOR_WAITING : 1;
         for (Reservation part : parts) {
-            if (!windowOf(part).isBelow(isOvertaking ? 1 - KEPT_FOR_WAITING : 1, nowMs)) {
+            ReplicationWindow next = part.isAcksAll ? null : part.leadership.acksOneWindow();
+            if (!windowOf(part).isBelow(usable, nowMs) || (next != null && !next.isBelow(usable, nowMs))) {
                 return false;
             }
         }
         for (Reservation part : parts) {
-            part.window = windowOf(part);
-            part.window.reserve(part.bytes);
+            reserve(part, windowOf(part));
         }
         return true;
     }
 
+    synchronized void reserve(Reservation part, ReplicationWindow window) {
+        part.window = window;
+        window.reserve(part.bytes);
+    }
+
     private ReplicationWindow windowOf(Reservation part) {
-        ReplicationWindow followers = part.isAcksAll ? part.leadership.window() : null;
-        return followers == null ? ownDisk : followers;
+        Windows followers = part.isAcksAll ? part.leadership.windows() : null;
+        return followers == null ? ownDisk : followers.acksAll();
     }
 
     private synchronized void release(Reservation part, boolean isCopied) {

@@ -30,10 +30,19 @@ public final class Leadership {
     private final Purgatory appends = new Purgatory();
     private final Purgatory deletions = new Purgatory();
     private final Purgatory reservations = new Purgatory();
+    private final Purgatory acksOneReservations = new Purgatory();
     private volatile boolean isUnderMinIsr;
 
     /** Null if appends are committed or rejected without any follower. */
-    private volatile @Nullable ReplicationWindow window;
+    private volatile Backpressure.@Nullable Windows windows;
+
+    /**
+     * Whether enough followers have caught up since the ISR was last too small. Until then, producers with {@code acks=1}
+     * are not slowed, because they would stand still until all that they have written meanwhile is copied.
+     */
+    private boolean hasCaughtUp = true;
+
+    private volatile @Nullable ReplicationWindow acksOneWindow;
 
     private List<Integer> windowIsr = List.of();
 
@@ -121,6 +130,16 @@ public final class Leadership {
         completeWaiting();
     }
 
+    /** Reserves room for batches with {@code acks=1} until {@code min.insync.replicas} have all that is flushed now. */
+    synchronized void reserveUntilCopied(Backpressure.Reservation reservation) {
+        ReplicationWindow window = acksOneWindow;
+        if (window != null) {
+            backpressure().reserve(reservation, window);
+            acksOneReservations.add(watermarks.flushedEnd(), nowMs(), Long.MAX_VALUE, reservation);
+            completeWaiting();
+        }
+    }
+
     /** Notifies the callback when all followers that are online have deleted the records below {@code offset}. */
     public synchronized void awaitLowWatermark(long offset, long timeoutMs, CommitCallback callback) {
         deletions.add(offset, nowMs(), timeoutMs, callback);
@@ -132,7 +151,8 @@ public final class Leadership {
         isUnderMinIsr = replicas.isUnderMinIsr();
         boolean hasAdvanced = !partition.isClosed()
                 && watermarks.advanceTo(replicas.committableOffset(watermarks.flushedEnd(), nowMs()));
-        selectWindow();
+        selectWindows();
+        selectAcksOneWindow();
         completeWaiting();
         if (hasAdvanced) {
             progressMs = nowMs();
@@ -140,22 +160,35 @@ public final class Leadership {
         }
     }
 
-    /** A partition leaves its window when its ISR changes, so that its backlog does not delay the other partitions. */
-    private void selectWindow() {
+    /** A partition leaves its windows when its ISR changes, so that its backlog does not delay the other partitions. */
+    private void selectWindows() {
         List<Integer> isr = partition.isClosed() || isUnderMinIsr
                 ? List.of()
                 : replicas.state().isr();
         if (!isr.equals(windowIsr)) {
             windowIsr = isr;
-            window = isr.size() > 1 ? backpressure().windowOf(Set.copyOf(isr)) : null;
+            windows = isr.size() > 1 ? backpressure().windowsOf(Set.copyOf(isr)) : null;
             reservations.failAll(ErrorCode.NONE, "");
+            acksOneReservations.failAll(ErrorCode.NONE, "");
             backpressure().admitWaiting();
         }
     }
 
+    private void selectAcksOneWindow() {
+        long end = watermarks.flushedEnd();
+        hasCaughtUp = !isUnderMinIsr && (hasCaughtUp || replicas.offsetOfEnoughReplicas(end) >= end);
+        Backpressure.Windows shared = windows;
+        acksOneWindow = shared != null && hasCaughtUp && replicas.needsFollowers() ? shared.acksOne() : null;
+    }
+
+    Backpressure.@Nullable Windows windows() {
+        return windows;
+    }
+
+    /** Returns null if no follower limits the producers with {@code acks=1}. */
     @Nullable
-    ReplicationWindow window() {
-        return window;
+    ReplicationWindow acksOneWindow() {
+        return acksOneWindow;
     }
 
     Backpressure backpressure() {
@@ -164,7 +197,10 @@ public final class Leadership {
 
     private void completeWaiting() {
         appends.completeUpTo(watermarks.highWatermark());
-        reservations.completeUpTo(window == null ? Long.MAX_VALUE : watermarks.highWatermark());
+        reservations.completeUpTo(windows == null ? Long.MAX_VALUE : watermarks.highWatermark());
+        if (acksOneReservations.size() > 0) {
+            acksOneReservations.completeUpTo(replicas.offsetOfEnoughReplicas(watermarks.flushedEnd()));
+        }
         if (deletions.size() > 0) {
             deletions.completeUpTo(replicas.lowWatermark(partition.startOffset()));
         }

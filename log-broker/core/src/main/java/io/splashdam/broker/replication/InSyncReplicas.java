@@ -250,6 +250,22 @@ public final class InSyncReplicas {
         return offset;
     }
 
+    /** Returns the offset up to which {@code min.insync.replicas} of the in-sync replicas have all records, or -1. */
+    public long offsetOfEnoughReplicas(long leaderEnd) {
+        long[] ends = state.isr().stream()
+                .map(followers::get)
+                .mapToLong(follower -> follower == null ? leaderEnd : follower.endOffset())
+                .sorted()
+                .toArray();
+        int slowestNeeded = ends.length - state.requiredInSync(minIsr);
+        return slowestNeeded < 0 ? FollowerProgress.UNKNOWN : ends[slowestNeeded];
+    }
+
+    /** Returns whether a commit needs a follower, however the ISR changes. */
+    public boolean needsFollowers() {
+        return state.requiredInSync(minIsr) > 1;
+    }
+
     /** Returns whether every replica that the controller could elect instead has fetched at or after the given time. */
     public boolean isFollowedSince(long timeMs) {
         return !isUnderMinIsr()

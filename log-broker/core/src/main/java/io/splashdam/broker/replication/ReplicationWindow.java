@@ -24,6 +24,14 @@ public final class ReplicationWindow {
             long minBytes = Math.min(1 << 20, partitionMaxBytes);
             return new Limits(Math.max(1, Math.min(2_000, maxLagMs / 15)), minBytes, 6L * responseMaxBytes);
         }
+
+        /**
+         * Returns the limits for appends that are acknowledged before they are copied. Their backlog takes at most a third of
+         * the lag time, so the followers stay in sync, and producers with {@code acks=all} are answered in time.
+         */
+        public Limits forAcksOne() {
+            return new Limits(5 * intervalMs, 5 * minBytes, 5 * maxBytes);
+        }
     }
 
     /** Creates a window of the smallest size. */

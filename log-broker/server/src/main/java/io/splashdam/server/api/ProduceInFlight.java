@@ -355,7 +355,7 @@ final class ProduceInFlight {
             response.succeed(row, baseOffset, logAppendTimeMs, partition.startOffset());
             Backpressure.Reservation reservation = reservations[row];
             if (reservation != null) {
-                reservation.onCommitted();
+                reservation.onAcknowledged();
             }
             release();
             completeRow();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates clusters whose producers write more than the network or the disks can take. */
 class OverloadSimulationTest {
@@ -23,6 +25,12 @@ class OverloadSimulationTest {
     void overloadIsNotMultipliedAndEnds() {
         assertThat(simulation(Overload::run).run(1, 30))
                 .containsKeys("network limited", "disk limited", "request refused");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {101_057, 101_610, 102_124})
+    void aProducerThatDoesNotWaitForFollowersLeavesNoBacklogThatOutlastsTheOverload(long seed) {
+        assertThat(simulation(Overload::run).run(seed).counts()).containsKey("overload ended");
     }
 
     @Test

@@ -142,7 +142,7 @@ final class ServedProduce implements AppendCallback {
         if (rule != AppendRule.ACKS_LEADER) {
             committed.onAcknowledged(baseOffset, batch);
         }
-        reservation.onCommitted();
+        reservation.onAcknowledged();
         response.complete(ErrorCode.NONE);
     }
 
