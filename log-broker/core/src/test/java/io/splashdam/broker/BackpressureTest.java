@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class BackpressureTest {
     private static final int WINDOW_BYTES = 1 << 20;
-    private static final int UNLIMITED = 1_000;
+    private static final int UNLIMITED = 100;
 
     private final CoordinatorNode node = new CoordinatorNode();
     private final List<String> outcomes = new ArrayList<>();
@@ -48,28 +48,26 @@ class BackpressureTest {
     void acksOneIsAheadOfTheNeededFollowerByFiveWindowsAndDoesNotWaitForAnother() {
         Leadership leader = leadWithStoppedFollowers();
         node.setIsr(CoordinatorNode.A, 1, 2, 3);
-        appendToTheLog();
 
         assertThat(acknowledgedWindows(leader)).isEqualTo(5);
         assertThat(outcomes).isEmpty();
 
-        fetchAllAsFollower2(leader);
+        leader.onFetch(new FollowerFetch(2, 1, 1, 0));
         assertThat(outcomes).containsExactly("acks=1 true");
     }
 
     @Test
-    void acksOneDoesNotWaitForTheBacklogOfAnOutage() {
+    void acksOneIsSlowedByTheBacklogOfAnOutageButDoesNotWaitForItsEnd() {
         Leadership leader = leadWithStoppedFollowers();
-        appendToTheLog();
         node.setIsr(CoordinatorNode.A, 1);
         assertThat(acknowledgedWindows(leader)).isEqualTo(UNLIMITED);
 
         node.setIsr(CoordinatorNode.A, 1, 2);
-        assertThat(acknowledgedWindows(leader)).isEqualTo(UNLIMITED);
-
-        fetchAllAsFollower2(leader);
-        appendToTheLog();
         assertThat(acknowledgedWindows(leader)).isEqualTo(5);
+        assertThat(outcomes).isEmpty();
+
+        leader.onFetch(new FollowerFetch(2, 1, 1, 0));
+        assertThat(outcomes).containsExactly("acks=1 true");
     }
 
     private Leadership leadWithStoppedFollowers() {
@@ -92,10 +90,6 @@ class BackpressureTest {
         });
     }
 
-    private void fetchAllAsFollower2(Leadership leader) {
-        leader.onFetch(new FollowerFetch(2, 1, node.partition(CoordinatorNode.A).flushedEnd(), 0));
-    }
-
     /** Writes with acks=1 until a request has to wait. */
     private int acknowledgedWindows(Leadership leader) {
         for (int count = 0; count < UNLIMITED; count++) {
@@ -103,6 +97,7 @@ class BackpressureTest {
             if (!admit(new Sender(), "acks=1", part)) {
                 return count;
             }
+            appendToTheLog();
             part.onAcknowledged();
         }
         return UNLIMITED;

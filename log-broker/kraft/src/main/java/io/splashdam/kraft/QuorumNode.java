@@ -219,7 +219,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     private void awaitQuorum(Discovery discovery) throws IOException {
         var loaded =
                 raft.image().when(image -> image.features().metadataVersion().isPresent());
-        String reason = "there is no metadata yet; it requires a majority of "
+        String reason = "it is waiting for the metadata, which requires a majority of "
                 + Formation.text(raft.identity().controllers()) + " (if most are lost, run splashdam rebuild-quorum)";
         while (!waiting.until(
                 loaded.thenApply(image -> true).completeOnTimeout(false, RECHECK_MS, TimeUnit.MILLISECONDS), reason)) {

@@ -36,13 +36,13 @@ public final class Leadership {
     /** Null if appends are committed or rejected without any follower. */
     private volatile Backpressure.@Nullable Windows windows;
 
-    /**
-     * Whether enough followers have caught up since the ISR was last too small. Until then, producers with {@code acks=1}
-     * are not slowed, because they would stand still until all that they have written meanwhile is copied.
-     */
-    private boolean hasCaughtUp = true;
-
     private volatile @Nullable ReplicationWindow acksOneWindow;
+
+    /**
+     * By how many offsets the needed replicas were behind when that window was selected, or less if they have come closer.
+     * Copying them also makes room, so that producers are slowed by an old backlog, but do not stand still behind it.
+     */
+    private long oldBacklog;
 
     private List<Integer> windowIsr = List.of();
 
@@ -136,7 +136,6 @@ public final class Leadership {
         if (window != null) {
             backpressure().reserve(reservation, window);
             acksOneReservations.add(watermarks.flushedEnd(), nowMs(), Long.MAX_VALUE, reservation);
-            completeWaiting();
         }
     }
 
@@ -152,7 +151,7 @@ public final class Leadership {
         boolean hasAdvanced = !partition.isClosed()
                 && watermarks.advanceTo(replicas.committableOffset(watermarks.flushedEnd(), nowMs()));
         selectWindows();
-        selectAcksOneWindow();
+        updateAcksOneWindow();
         completeWaiting();
         if (hasAdvanced) {
             progressMs = nowMs();
@@ -169,16 +168,24 @@ public final class Leadership {
             windowIsr = isr;
             windows = isr.size() > 1 ? backpressure().windowsOf(Set.copyOf(isr)) : null;
             reservations.failAll(ErrorCode.NONE, "");
-            acksOneReservations.failAll(ErrorCode.NONE, "");
             backpressure().admitWaiting();
         }
     }
 
-    private void selectAcksOneWindow() {
-        long end = watermarks.flushedEnd();
-        hasCaughtUp = !isUnderMinIsr && (hasCaughtUp || replicas.offsetOfEnoughReplicas(end) >= end);
+    private void updateAcksOneWindow() {
         Backpressure.Windows shared = windows;
-        acksOneWindow = shared != null && hasCaughtUp && replicas.needsFollowers() ? shared.acksOne() : null;
+        ReplicationWindow selected = shared != null && replicas.needsFollowers() ? shared.acksOne() : null;
+        if (selected != acksOneWindow) {
+            acksOneWindow = selected;
+            oldBacklog = Long.MAX_VALUE;
+            acksOneReservations.failAll(ErrorCode.NONE, "");
+        }
+        if (selected != null && (oldBacklog > 0 || acksOneReservations.size() > 0)) {
+            long end = watermarks.flushedEnd();
+            long copied = replicas.offsetOfEnoughReplicas(end);
+            oldBacklog = Math.min(oldBacklog, end - copied);
+            acksOneReservations.completeUpTo(copied + oldBacklog);
+        }
     }
 
     Backpressure.@Nullable Windows windows() {
@@ -198,9 +205,6 @@ public final class Leadership {
     private void completeWaiting() {
         appends.completeUpTo(watermarks.highWatermark());
         reservations.completeUpTo(windows == null ? Long.MAX_VALUE : watermarks.highWatermark());
-        if (acksOneReservations.size() > 0) {
-            acksOneReservations.completeUpTo(replicas.offsetOfEnoughReplicas(watermarks.flushedEnd()));
-        }
         if (deletions.size() > 0) {
             deletions.completeUpTo(replicas.lowWatermark(partition.startOffset()));
         }

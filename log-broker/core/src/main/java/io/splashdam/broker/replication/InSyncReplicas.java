@@ -252,13 +252,22 @@ public final class InSyncReplicas {
 
     /** Returns the offset up to which {@code min.insync.replicas} of the in-sync replicas have all records, or -1. */
     public long offsetOfEnoughReplicas(long leaderEnd) {
-        long[] ends = state.isr().stream()
-                .map(followers::get)
-                .mapToLong(follower -> follower == null ? leaderEnd : follower.endOffset())
-                .sorted()
-                .toArray();
-        int slowestNeeded = ends.length - state.requiredInSync(minIsr);
-        return slowestNeeded < 0 ? FollowerProgress.UNKNOWN : ends[slowestNeeded];
+        int required = state.requiredInSync(minIsr);
+        long offset = FollowerProgress.UNKNOWN;
+        for (int id : state.isr()) {
+            long end = endOf(id, leaderEnd);
+            int copies = 0;
+            for (int other : state.isr()) {
+                copies += endOf(other, leaderEnd) >= end ? 1 : 0;
+            }
+            offset = copies >= required ? Math.max(offset, end) : offset;
+        }
+        return offset;
+    }
+
+    private long endOf(int id, long leaderEnd) {
+        FollowerProgress follower = followers.get(id);
+        return follower == null ? leaderEnd : Math.min(leaderEnd, follower.endOffset());
     }
 
     /** Returns whether a commit needs a follower, however the ISR changes. */

@@ -27,7 +27,7 @@ public final class ReplicationWindow {
 
         /**
          * Returns the limits for appends that are acknowledged before they are copied. Their backlog takes at most a third of
-         * the lag time, so the followers stay in sync, and producers with {@code acks=all} are answered in time.
+         * the lag time, so the followers stay in sync.
          */
         public Limits forAcksOne() {
             return new Limits(5 * intervalMs, 5 * minBytes, 5 * maxBytes);
