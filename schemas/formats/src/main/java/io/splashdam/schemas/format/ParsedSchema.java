@@ -1,0 +1,50 @@
+package io.splashdam.schemas.format;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A valid schema with its references. It is immutable and thread-safe.
+ *
+ * <p>A <i>payload</i> is what follows the magic byte and the id in Confluent's wire format. For Protobuf, it begins with
+ * the indexes of the message.
+ */
+public interface ParsedSchema {
+    /** Returns the format. */
+    SchemaType type();
+
+    /** Returns the text that a registry stores and returns. For Protobuf, that is never Base64. */
+    String text();
+
+    /** Returns a text that is equal for schemas that differ only in spelling, such as white space and comments. */
+    String identity();
+
+    /** Returns the same schema with those parts sorted whose order means nothing, for {@code normalize=true}. */
+    ParsedSchema normalized();
+
+    /** Returns the form for {@code format=serialized}: Protobuf's descriptor in Base64, and otherwise the text. */
+    String serialized();
+
+    /**
+     * Says why this schema cannot read all data that was written with another one.
+     *
+     * @return a sentence for each reason, which names the field; empty if all data can be read
+     */
+    List<String> whyCannotRead(ParsedSchema writer);
+
+    /**
+     * Returns a payload as one line of JSON.
+     *
+     * @throws org.apache.kafka.common.errors.SerializationException if it was not written with this schema
+     */
+    String toJson(ByteBuffer payload);
+
+    /**
+     * Returns the payload for JSON in the form of {@link #toJson}.
+     *
+     * @param message the name of a Protobuf message, or null for the first one
+     * @throws org.apache.kafka.common.errors.SerializationException if the JSON does not fit; it names the field
+     */
+    byte[] fromJson(String json, @Nullable String message);
+}
