@@ -89,7 +89,9 @@
     <jackson.annotations.version>2.22</jackson.annotations.version>
     <avro.version>1.12.2</avro.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <wire.version>7.2.2</wire.version>
+    <gson.version>2.15.0</gson.version>
+    <!-- Version 3 needs Jackson 3. -->
+    <json.schema.validator.version>2.0.8</json.schema.validator.version>
     <zstd.version>1.5.7-28</zstd.version>
     <lz4.version>1.13.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
@@ -249,19 +251,24 @@
       <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>${pcollections.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>${jackson.version}</version></dependency>
-      <dependency><!-- Commons is only needed for Avro's container files. -->
+      <dependency><!-- Commons is only needed for Avro's container files. Our Jackson is newer. -->
         <groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>${avro.version}</version>
-        <exclusions><exclusion><groupId>org.apache.commons</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        <exclusions>
+          <exclusion><groupId>org.apache.commons</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
       </dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
-      <dependency><!-- We use its parser and linker, and generate no code. -->
-        <groupId>com.squareup.wire</groupId><artifactId>wire-schema-jvm</artifactId><version>${wire.version}</version>
+      <dependency><!-- Of its dependencies, only Gson is needed at run time. -->
+        <groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId><version>${protobuf.version}</version>
         <exclusions>
-          <exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion>
-          <exclusion><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-reflect</artifactId></exclusion>
-          <exclusion><groupId>*</groupId><artifactId>kotlinpoet-jvm</artifactId></exclusion>
-          <exclusion><groupId>*</groupId><artifactId>javapoet</artifactId></exclusion>
+          <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId></exclusion>
+          <exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json.schema.validator.version}</version>
+        <exclusions><exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>

@@ -34,7 +34,7 @@ public interface ParsedSchema {
     List<String> whyCannotRead(ParsedSchema writer);
 
     /**
-     * Returns a payload as one line of JSON.
+     * Returns a payload as one line of JSON. The position of the buffer does not change.
      *
      * @throws org.apache.kafka.common.errors.SerializationException if it was not written with this schema
      */

@@ -1,0 +1,165 @@
+package io.splashdam.schemas.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.avro.ParseContext;
+import org.apache.avro.Schema;
+import org.apache.avro.util.SchemaResolver;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A schema of Avro. Invalid default values are accepted, because existing registries contain them. They are refused
+ * where they would be used.
+ */
+public final class AvroSchema implements ParsedSchema {
+    private static final List<String> CLASS_PROPERTIES = List.of("java-class", "java-key-class", "java-element-class");
+
+    private final Schema schema;
+    private final Map<String, Schema> namedTypes = new HashMap<>();
+    private final Map<String, String> references;
+    private final String text;
+    private final String identity;
+
+    // Only the deprecated method prints a schema without the types of its references.
+    @SuppressWarnings("deprecation")
+    private AvroSchema(String submitted, Map<String, String> references) {
+        Parsed parsed = Parsed.of(submitted, references, false);
+        this.references = new LinkedHashMap<>(references);
+        collectNamedTypes(parsed.schema(), 0);
+        this.text = parsed.schema().toString(parsed.referencedTypes(), false);
+        this.identity = Json.sorted(Json.readSchema(text));
+        boolean mayNameClasses =
+                !references.isEmpty() || CLASS_PROPERTIES.stream().anyMatch(text::contains);
+        this.schema = mayNameClasses ? Parsed.of(submitted, references, true).schema() : parsed.schema();
+    }
+
+    static ParsedSchema parse(String text, Map<String, String> references) {
+        try {
+            return new AvroSchema(text, references);
+        } catch (RuntimeException e) {
+            throw InvalidSchemaException.of(e, "");
+        }
+    }
+
+    // Types that refer to each other by name can be much deeper than their JSON, and Avro walks them recursively.
+    private void collectNamedTypes(Schema type, int depth) {
+        SchemaType.requireAtMost(Json.MAX_DEPTH, depth, "levels");
+        List<Schema> children = switch (type.getType()) {
+            case RECORD ->
+                namedTypes.putIfAbsent(type.getFullName(), type) == null
+                        ? type.getFields().stream().map(Schema.Field::schema).toList()
+                        : List.of();
+            case ENUM, FIXED -> {
+                namedTypes.put(type.getFullName(), type);
+                yield List.of();
+            }
+            case ARRAY -> List.of(type.getElementType());
+            case MAP -> List.of(type.getValueType());
+            case UNION -> type.getTypes();
+            default -> List.of();
+        };
+        children.forEach(child -> collectNamedTypes(child, depth + 1));
+    }
+
+    /**
+     * Returns Avro's object, in which all references are resolved. The caller must not change it. It lacks properties
+     * such as {@code java-class}, for which Avro's readers would load a class.
+     */
+    public Schema schema() {
+        return schema;
+    }
+
+    @Override
+    public SchemaType type() {
+        return SchemaType.AVRO;
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    @Override
+    public String identity() {
+        return identity;
+    }
+
+    @Override
+    public ParsedSchema normalized() {
+        return parse(identity, references);
+    }
+
+    @Override
+    public String serialized() {
+        return text;
+    }
+
+    @Override
+    public List<String> whyCannotRead(ParsedSchema writer) {
+        return writer instanceof AvroSchema other
+                ? AvroRules.whyCannotRead(schema, namedTypes.values(), other.schema)
+                : Comparison.otherFormat(this, writer);
+    }
+
+    @Override
+    public String toJson(ByteBuffer payload) {
+        return AvroToJson.convert(schema, payload);
+    }
+
+    @Override
+    public byte[] fromJson(String json, @Nullable String message) {
+        return AvroFromJson.convert(schema, json);
+    }
+
+    /** Avro resolves a name that is used before its definition by recursion. */
+    private static final class LimitedContext extends ParseContext {
+        private final Set<String> undefined = new HashSet<>();
+
+        @Override
+        public Schema find(String name, String namespace) {
+            Schema type = super.find(name, namespace);
+            if (SchemaResolver.isUnresolvedSchema(type)) {
+                undefined.add(SchemaResolver.getUnresolvedSchemaName(type));
+                SchemaType.requireAtMost(
+                        Json.MAX_DEPTH, undefined.size(), "types that are used before their definition");
+            }
+            return type;
+        }
+    }
+
+    private record Parsed(Schema schema, List<Schema> referencedTypes) {
+        static Parsed of(String text, Map<String, String> references, boolean removesClasses) {
+            Schema.Parser parser = new Schema.Parser(new LimitedContext()).setValidateDefaults(false);
+            references.forEach((name, reference) -> parse(parser, name, reference, removesClasses));
+            List<Schema> referencedTypes = new ArrayList<>(parser.getTypes().values());
+            return new Parsed(parse(parser, "", text, removesClasses), referencedTypes);
+        }
+
+        private static Schema parse(Schema.Parser parser, String name, String text, boolean removesClasses) {
+            try {
+                JsonNode tree = Json.readSchema(text);
+                limitNamesAndRemoveClasses(tree);
+                return parser.parse(removesClasses ? tree.toString() : text);
+            } catch (RuntimeException e) {
+                throw InvalidSchemaException.of(e, name);
+            }
+        }
+
+        private static void limitNamesAndRemoveClasses(JsonNode tree) {
+            if (tree instanceof ObjectNode type && type.has("type")) {
+                SchemaType.requireShortName(type.path("namespace").asText().length()
+                        + type.path("name").asText().length());
+                type.remove(CLASS_PROPERTIES);
+            }
+            tree.forEach(Parsed::limitNamesAndRemoveClasses);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.splashdam.schemas.format;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.Temporal;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** A logical type of Avro that counts units of time since an origin. */
+record AvroTime(Temporal origin, ChronoUnit unit, Function<String, Temporal> parser) {
+    private static final LocalDateTime LOCAL_EPOCH = LocalDate.EPOCH.atStartOfDay();
+    private static final Map<String, AvroTime> BY_NAME = Map.of(
+            "date", new AvroTime(LocalDate.EPOCH, ChronoUnit.DAYS, LocalDate::parse),
+            "time-millis", new AvroTime(LocalTime.MIN, ChronoUnit.MILLIS, LocalTime::parse),
+            "time-micros", new AvroTime(LocalTime.MIN, ChronoUnit.MICROS, LocalTime::parse),
+            "timestamp-millis", new AvroTime(Instant.EPOCH, ChronoUnit.MILLIS, Instant::parse),
+            "timestamp-micros", new AvroTime(Instant.EPOCH, ChronoUnit.MICROS, Instant::parse),
+            "timestamp-nanos", new AvroTime(Instant.EPOCH, ChronoUnit.NANOS, Instant::parse),
+            "local-timestamp-millis", new AvroTime(LOCAL_EPOCH, ChronoUnit.MILLIS, LocalDateTime::parse),
+            "local-timestamp-micros", new AvroTime(LOCAL_EPOCH, ChronoUnit.MICROS, LocalDateTime::parse),
+            "local-timestamp-nanos", new AvroTime(LOCAL_EPOCH, ChronoUnit.NANOS, LocalDateTime::parse));
+
+    static @Nullable AvroTime of(Schema type) {
+        return type.getLogicalType() == null
+                ? null
+                : BY_NAME.get(type.getLogicalType().getName());
+    }
+
+    /** Returns the text in ISO 8601, or null for a time of day that is outside of the day. */
+    @Nullable
+    String format(long count) {
+        Temporal time = origin.plus(count, unit);
+        return time instanceof LocalTime && unit.between(origin, time) != count ? null : time.toString();
+    }
+
+    /** Returns the count of units, or null if the text is invalid or more precise than the unit. */
+    @Nullable
+    Long parse(String text) {
+        try {
+            Temporal time = parser.apply(text);
+            // ChronoUnit.MICROS.between overflows after 292 years on JDK 17.
+            long count = unit.isDateBased()
+                    ? unit.between(origin, time)
+                    : Duration.between(origin, time).dividedBy(unit.getDuration());
+            return origin.plus(count, unit).equals(time) ? count : null;
+        } catch (DateTimeException | ArithmeticException e) {
+            return null;
+        }
+    }
+}

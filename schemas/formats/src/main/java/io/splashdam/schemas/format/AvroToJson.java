@@ -1,0 +1,139 @@
+package io.splashdam.schemas.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+import org.apache.avro.LogicalTypes;
+import org.apache.avro.Schema;
+import org.apache.avro.io.Decoder;
+import org.apache.avro.io.DecoderFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Prints Avro's binary encoding as JSON. It creates no objects of the schema, and trusts no length in the payload. */
+final class AvroToJson {
+    private final ByteArrayInputStream bytes;
+    private final Decoder in;
+    private final JsonGenerator out;
+
+    private AvroToJson(byte[] payload, JsonGenerator out) {
+        this.bytes = new ByteArrayInputStream(payload);
+        this.in = DecoderFactory.get().directBinaryDecoder(bytes, null);
+        this.out = out;
+    }
+
+    static String convert(Schema schema, ByteBuffer payload) {
+        byte[] copy = new byte[payload.remaining()];
+        payload.duplicate().get(copy);
+        return Json.decode(copy.length, out -> {
+            if (schema.getType() == Schema.Type.BYTES) {
+                // In Confluent's wire format, a value of the schema "bytes" has no length.
+                writeBytes(schema, copy, out);
+                return;
+            }
+            AvroToJson converter = new AvroToJson(copy, out);
+            converter.write(schema);
+            require(converter.bytes.available() == 0, "Bytes are left after the end of the value.");
+        });
+    }
+
+    private void write(Schema type) throws IOException {
+        switch (type.getType()) {
+            case NULL -> out.writeNull();
+            case BOOLEAN -> out.writeBoolean(in.readBoolean());
+            case INT -> writeInteger(type, in.readInt());
+            case LONG -> writeInteger(type, in.readLong());
+            case FLOAT -> out.writeNumber(in.readFloat());
+            case DOUBLE -> out.writeNumber(in.readDouble());
+            case STRING -> out.writeString(readString());
+            case BYTES -> writeBytes(type, read(in.readLong()), out);
+            case FIXED -> writeBytes(type, read(type.getFixedSize()), out);
+            case ENUM -> out.writeString(select(type.getEnumSymbols()));
+            case UNION -> write(select(type.getTypes()));
+            case ARRAY -> {
+                out.writeStartArray();
+                for (long left = in.readArrayStart(); left > 0; left = left > 1 ? left - 1 : in.arrayNext()) {
+                    write(type.getElementType());
+                }
+                out.writeEndArray();
+            }
+            case MAP -> {
+                out.writeStartObject();
+                for (long left = in.readMapStart(); left > 0; left = left > 1 ? left - 1 : in.mapNext()) {
+                    out.writeFieldName(readString());
+                    write(type.getValueType());
+                }
+                out.writeEndObject();
+            }
+            case RECORD -> {
+                out.writeStartObject();
+                for (Schema.Field field : type.getFields()) {
+                    out.writeFieldName(field.name());
+                    write(field.schema());
+                }
+                out.writeEndObject();
+            }
+        }
+    }
+
+    private void writeInteger(Schema type, long value) throws IOException {
+        AvroTime time = AvroTime.of(type);
+        String text = time == null ? null : time.format(value);
+        if (text == null) {
+            out.writeNumber(value);
+        } else {
+            out.writeString(text);
+        }
+    }
+
+    private static void writeBytes(Schema type, byte[] value, JsonGenerator out) throws IOException {
+        LogicalTypes.Decimal decimal = decimal(type);
+        if (decimal != null) {
+            require(value.length <= Json.MAX_DIGITS, "A decimal has too many digits.");
+            out.writeNumber(new BigDecimal(new BigInteger(value), decimal.getScale()).toPlainString());
+        } else if (isUuid(type)) {
+            ByteBuffer halves = ByteBuffer.wrap(value);
+            out.writeString(new UUID(halves.getLong(), halves.getLong()).toString());
+        } else {
+            out.writeBinary(value);
+        }
+    }
+
+    static LogicalTypes.@Nullable Decimal decimal(Schema type) {
+        return type.getLogicalType() instanceof LogicalTypes.Decimal decimal
+                        && decimal.getPrecision() <= Json.MAX_DIGITS
+                ? decimal
+                : null;
+    }
+
+    static boolean isUuid(Schema type) {
+        return type.getLogicalType() != null && type.getLogicalType().getName().equals("uuid");
+    }
+
+    private <T> T select(List<T> choices) throws IOException {
+        int index = in.readInt();
+        require(index >= 0 && index < choices.size(), "An enum or a union has an unknown index.");
+        return choices.get(index);
+    }
+
+    private String readString() throws IOException {
+        return new String(read(in.readLong()), UTF_8);
+    }
+
+    private byte[] read(long length) throws IOException {
+        require(length >= 0 && length <= bytes.available(), "A length exceeds the rest of the payload.");
+        return bytes.readNBytes((int) length);
+    }
+
+    private static void require(boolean isValid, String problem) throws IOException {
+        if (!isValid) {
+            throw new IOException(problem);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.splashdam.schemas.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One alternative of a JSON Schema: the values of one type that match all parts.
+ *
+ * @param type a name of JSON Schema, where {@code number} stands for the numbers that are not integers
+ * @param parts schemas of a bundle, including the targets of their {@code $ref}, their {@code allOf}, and one branch of
+ *     their {@code anyOf} or {@code oneOf}
+ * @param values the JSON of all values, or null if the parts do not list them
+ */
+record JsonCase(String type, List<JsonNode> parts, @Nullable Set<String> values) {
+    private static final List<String> TYPES =
+            List.of("object", "array", "string", "integer", "number", "boolean", "null");
+
+    /** Returns cases that cover at least the values that match all schemas. */
+    static List<JsonCase> split(List<JsonNode> schemas, Steps steps) {
+        record Partial(List<JsonNode> parts, int next) {}
+        List<JsonCase> cases = new ArrayList<>();
+        Queue<Partial> open = new ArrayDeque<>(List.of(new Partial(schemas, 0)));
+        while (!open.isEmpty()) {
+            Partial partial = open.remove();
+            if (partial.next() == partial.parts().size()) {
+                TYPES.forEach(type -> addIfPossible(type, partial.parts(), cases, steps));
+                continue;
+            }
+            JsonNode part = partial.parts().get(partial.next());
+            List<JsonNode> parts = with(partial.parts(), conjuncts(part), steps);
+            JsonNode branches = part.has("anyOf") ? part.get("anyOf") : part.path("oneOf");
+            branches.forEach(branch -> open.add(new Partial(with(parts, List.of(branch), steps), partial.next() + 1)));
+            if (branches.isEmpty() && part.isObject()) {
+                open.add(new Partial(parts, partial.next() + 1));
+            }
+        }
+        return cases;
+    }
+
+    /** Returns the schemas of {@code $ref} and {@code allOf}. */
+    static List<JsonNode> conjuncts(JsonNode schema) {
+        Stream<JsonNode> target =
+                schema.get("$ref") instanceof JsonSchemaBundler.Link link ? Stream.of(link.target()) : Stream.of();
+        return Stream.concat(target, schema.path("allOf").valueStream()).toList();
+    }
+
+    // JsonNode.equals would compare whole trees, and not the targets of their links.
+    @SuppressWarnings("ReferenceEquality")
+    static List<JsonNode> with(List<JsonNode> parts, List<JsonNode> more, Steps steps) {
+        steps.spend((1L + parts.size()) * (1L + more.size()));
+        return Stream.concat(
+                        parts.stream(),
+                        more.stream().filter(added -> parts.stream().noneMatch(part -> part == added)))
+                .toList();
+    }
+
+    private static void addIfPossible(String type, List<JsonNode> parts, List<JsonCase> cases, Steps steps) {
+        Set<String> values =
+                type.equals("null") ? Set.of("null") : type.equals("boolean") ? Set.of("true", "false") : null;
+        for (JsonNode part : parts) {
+            if (part.has("type") && !allows(part.get("type"), type)) {
+                return;
+            }
+            if (part.has("enum")) {
+                Set<String> listed = values(part.get("enum"), type, steps);
+                // Equal objects and arrays can have different texts, so their intersection could be too small.
+                if (values != null && !type.equals("object") && !type.equals("array")) {
+                    listed.retainAll(values);
+                }
+                values = listed;
+            }
+        }
+        if (values == null || !values.isEmpty()) {
+            cases.add(new JsonCase(type, parts, values));
+        }
+    }
+
+    static boolean allows(JsonNode types, String type) {
+        return (types.isArray() ? types.valueStream() : Stream.of(types))
+                .map(JsonNode::asText)
+                .anyMatch(name -> name.equals(type) || (name.equals("number") && type.equals("integer")));
+    }
+
+    static Set<String> values(JsonNode listed, String type, Steps steps) {
+        steps.spend(JsonValidator.size(listed));
+        Set<String> values = new LinkedHashSet<>();
+        for (JsonNode value : listed) {
+            String own = value.isNumber() && value.canConvertToExactIntegral()
+                    ? "integer"
+                    : value.getNodeType().name();
+            if (own.equalsIgnoreCase(type)) {
+                values.add(
+                        value.isNumber()
+                                ? value.decimalValue().stripTrailingZeros().toPlainString()
+                                : value.toString());
+            }
+        }
+        return values;
+    }
+
+    /** Returns the values that the parts have for a keyword. */
+    Stream<JsonNode> all(String keyword) {
+        return parts.stream().filter(part -> part.has(keyword)).map(part -> part.get(keyword));
+    }
+
+    List<String> required() {
+        return all("required")
+                .flatMap(JsonNode::valueStream)
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    /** Returns schemas that a property certainly matches. Patterns are never evaluated, because they may be hostile. */
+    List<JsonNode> property(String name) {
+        return parts.stream()
+                .map(part -> part.path("properties").has(name) || part.has("patternProperties")
+                        ? part.path("properties").path(name)
+                        : part.path("additionalProperties"))
+                .filter(schema -> !schema.isMissingNode())
+                .toList();
+    }
+
+    List<JsonNode> item(int index) {
+        return parts.stream()
+                .map(part -> item(part, index))
+                .filter(schema -> !schema.isMissingNode())
+                .toList();
+    }
+
+    static JsonNode item(JsonNode schema, int index) {
+        return schema.path("prefixItems").has(index) ? schema.get("prefixItems").get(index) : schema.path("items");
+    }
+}

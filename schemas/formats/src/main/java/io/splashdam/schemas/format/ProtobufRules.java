@@ -1,0 +1,127 @@
+package io.splashdam.schemas.format;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Descriptors.FieldDescriptor.Type;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** The rules for Protobuf. Messages are matched by name, and fields by number. */
+final class ProtobufRules extends Comparison<Descriptor> {
+    static List<String> whyCannotRead(FileDescriptor reader, FileDescriptor writer) {
+        if (!reader.getPackage().equals(writer.getPackage())) {
+            return List.of("The package is '" + writer.getPackage() + "' in the writer's schema, and '"
+                    + reader.getPackage() + "' in the reader's.");
+        }
+        ProtobufRules rules = new ProtobufRules();
+        Map<String, Descriptor> known = ProtobufSymbols.messages(reader).stream()
+                .collect(Collectors.toMap(Descriptor::getFullName, message -> message));
+        for (Descriptor written : ProtobufSymbols.messages(writer)) {
+            Descriptor read = known.get(written.getFullName());
+            if (written.getOptions().getMapEntry()) {
+                continue;
+            }
+            if (read == null) {
+                rules.refuse("The message " + written.getFullName() + " is missing in the reader's schema.");
+            } else {
+                String name =
+                        written.getFullName().substring(writer.getPackage().length());
+                rules.follow(read, written, FieldPath.ROOT.field(name.startsWith(".") ? name.substring(1) : name));
+            }
+        }
+        return rules.reasons();
+    }
+
+    @Override
+    void compare(Descriptor reader, Descriptor writer, FieldPath path) {
+        steps.spend((long) reader.getFields().size() + writer.getFields().size());
+        for (FieldDescriptor written : writer.getFields()) {
+            FieldDescriptor read = reader.findFieldByNumber(written.getNumber());
+            if (read != null) {
+                compareField(read, written, path.field(read.getName()));
+            } else if (written.isRequired()) {
+                refuse(path.field(written.getName())
+                        .says("is required in the writer's schema, and is missing in the reader's"));
+            } else if (written.getRealContainingOneof() != null) {
+                refuse(path.field(written.getName())
+                        .says("is in a oneof in the writer's schema, and is missing in the reader's"));
+            }
+        }
+        for (FieldDescriptor read : reader.getFields()) {
+            FieldDescriptor written = writer.findFieldByNumber(read.getNumber());
+            if (read.isRequired() && (written == null || !written.isRequired())) {
+                refuse(path.field(read.getName()).says("is required in the reader's schema, but not in the writer's"));
+            }
+        }
+        reader.getRealOneofs().forEach(oneof -> compareOneof(oneof, writer, path));
+    }
+
+    private void compareField(FieldDescriptor reader, FieldDescriptor writer, FieldPath path) {
+        boolean isNumber = writer.getLiteType().isPackable();
+        if (encoding(reader) != encoding(writer)
+                || (isNumber && reader.isRepeated() != writer.isRepeated())
+                || (writer.getType() == Type.BYTES && reader.needsUtf8Check())
+                || (writer.getJavaType() == JavaType.MESSAGE && !isSameMessage(reader, writer))) {
+            refuseChange(path, describe(reader), describe(writer));
+        } else if (writer.getJavaType() == JavaType.MESSAGE) {
+            follow(reader.getMessageType(), writer.getMessageType(), path);
+        } else if (reader.isRequired() && reader.legacyEnumFieldTreatedAsClosed() && !hasAllValues(reader, writer)) {
+            // The reader would treat the field as absent, and reject the whole message.
+            refuse(path.says(
+                    "is required, and can have a value in the writer's schema that the reader's enum does not have"));
+        }
+    }
+
+    /** Returns one type for all types that Protobuf's documentation calls compatible. */
+    private static Type encoding(FieldDescriptor field) {
+        return switch (field.getType()) {
+            case INT32, UINT32, UINT64, BOOL, ENUM -> Type.INT64;
+            case SINT32 -> Type.SINT64;
+            case SFIXED32 -> Type.FIXED32;
+            case SFIXED64 -> Type.FIXED64;
+            case STRING -> Type.BYTES;
+            default -> field.getType();
+        };
+    }
+
+    // The name of an entry changes with the name of its map.
+    private static boolean isSameMessage(FieldDescriptor reader, FieldDescriptor writer) {
+        return (reader.isMapField() && writer.isMapField())
+                || reader.getMessageType()
+                        .getFullName()
+                        .equals(writer.getMessageType().getFullName());
+    }
+
+    private boolean hasAllValues(FieldDescriptor reader, FieldDescriptor writer) {
+        return writer.legacyEnumFieldTreatedAsClosed()
+                && writer.getEnumType().getValues().stream().allMatch(value -> {
+                    steps.spend(1);
+                    return reader.getEnumType().findValueByNumber(value.getNumber()) != null;
+                });
+    }
+
+    private void compareOneof(OneofDescriptor oneof, Descriptor writer, FieldPath path) {
+        List<FieldDescriptor> written = oneof.getFields().stream()
+                .map(field -> writer.findFieldByNumber(field.getNumber()))
+                .filter(Objects::nonNull)
+                .toList();
+        for (int i = 1; i < written.size(); i++) {
+            OneofDescriptor former = written.get(i).getContainingOneof();
+            if (former == null || !former.equals(written.get(0).getContainingOneof())) {
+                refuse(path.field(written.get(i).getName())
+                        .says("shares a oneof with " + written.get(0).getName()
+                                + " in the reader's schema, but the writer can set both"));
+            }
+        }
+    }
+
+    private static String describe(FieldDescriptor field) {
+        String type = ProtobufPrinter.typeName(field).replaceFirst("^\\.", "");
+        return field.isMapField() ? "a map" : field.isRepeated() ? "repeated " + type : type;
+    }
+}

@@ -1,0 +1,154 @@
+package io.splashdam.schemas.format;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.protobuf.Any;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Prints a message in Protobuf's JSON mapping. {@link JsonFormat} only prints the well-known types, because it fails
+ * for an {@code Any} of an unknown type and does not limit nested ones. Such an {@code Any} has its bytes in Base64.
+ */
+final class ProtobufToJson {
+    /** Each level copies the bytes of the levels within it. */
+    private static final int MAX_ANY_DEPTH = 4;
+
+    private static final JsonFormat.Printer WELL_KNOWN = JsonFormat.printer().omittingInsignificantWhitespace();
+    private static final Set<String> FILES_WITH_OWN_JSON = Set.of(
+            "google/protobuf/duration.proto",
+            "google/protobuf/field_mask.proto",
+            "google/protobuf/struct.proto",
+            "google/protobuf/timestamp.proto",
+            "google/protobuf/wrappers.proto");
+
+    private final ProtobufSymbols symbols;
+    private final JsonGenerator out;
+    private int anyDepth;
+
+    private ProtobufToJson(ProtobufSymbols symbols, JsonGenerator out) {
+        this.symbols = symbols;
+        this.out = out;
+    }
+
+    static String convert(Descriptor type, ByteBuffer bytes, ProtobufSymbols symbols) {
+        return Json.decode(
+                bytes.remaining(),
+                out -> new ProtobufToJson(symbols, out)
+                        .message(DynamicMessage.parseFrom(
+                                type, CodedInputStream.newInstance(bytes), symbols.extensions())));
+    }
+
+    static boolean hasOwnJson(Descriptor type) {
+        return FILES_WITH_OWN_JSON.contains(type.getFile().getName())
+                && !type.getOptions().getMapEntry();
+    }
+
+    static boolean isAny(Descriptor type) {
+        return type.equals(Any.getDescriptor());
+    }
+
+    private void message(Message message) throws IOException {
+        if (hasOwnJson(message.getDescriptorForType())) {
+            out.writeRawValue(WELL_KNOWN.print(message));
+            return;
+        }
+        out.writeStartObject();
+        if (isAny(message.getDescriptorForType()) && message.getSerializedSize() > 0) {
+            any(Any.newBuilder().mergeFrom(message).build());
+        } else {
+            fields(message);
+        }
+        out.writeEndObject();
+    }
+
+    private void any(Any any) throws IOException {
+        out.writeStringField("@type", any.getTypeUrl());
+        Descriptor type = symbols.message(any.getTypeUrl());
+        if (type == null) {
+            out.writeBinaryField("value", any.getValue().toByteArray());
+            return;
+        }
+        if (++anyDepth > MAX_ANY_DEPTH) {
+            throw new IOException("More than " + MAX_ANY_DEPTH + " messages of the type Any are nested.");
+        }
+        Message content = DynamicMessage.parseFrom(type, any.getValue(), symbols.extensions());
+        if (hasOwnJson(type) || isAny(type)) {
+            out.writeFieldName("value");
+            message(content);
+        } else {
+            fields(content);
+        }
+        anyDepth--;
+    }
+
+    private void fields(Message message) throws IOException {
+        for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {
+            FieldDescriptor field = entry.getKey();
+            out.writeFieldName(field.isExtension() ? "[" + field.getFullName() + "]" : field.getJsonName());
+            if (field.isMapField()) {
+                map(field.getMessageType().getFields(), (List<?>) entry.getValue());
+            } else if (field.isRepeated()) {
+                out.writeStartArray();
+                for (Object item : (List<?>) entry.getValue()) {
+                    value(field, item);
+                }
+                out.writeEndArray();
+            } else {
+                value(field, entry.getValue());
+            }
+        }
+    }
+
+    private void map(List<FieldDescriptor> keyAndValue, List<?> entries) throws IOException {
+        out.writeStartObject();
+        for (Object entry : entries) {
+            out.writeFieldName(text(keyAndValue.get(0), ((Message) entry).getField(keyAndValue.get(0))));
+            value(keyAndValue.get(1), ((Message) entry).getField(keyAndValue.get(1)));
+        }
+        out.writeEndObject();
+    }
+
+    private void value(FieldDescriptor field, Object value) throws IOException {
+        switch (field.getJavaType()) {
+            case INT, BOOLEAN -> out.writeRawValue(text(field, value));
+            case LONG, STRING -> out.writeString(text(field, value));
+            case FLOAT -> out.writeNumber((Float) value);
+            case DOUBLE -> out.writeNumber((Double) value);
+            case BYTE_STRING -> out.writeBinary(((ByteString) value).toByteArray());
+            case MESSAGE -> message((Message) value);
+            case ENUM -> {
+                EnumValueDescriptor symbol = (EnumValueDescriptor) value;
+                if (isNull(field)) {
+                    out.writeNull();
+                } else if (symbol.getIndex() < 0) {
+                    out.writeNumber(symbol.getNumber());
+                } else {
+                    out.writeString(symbol.getName());
+                }
+            }
+        }
+    }
+
+    static boolean isNull(FieldDescriptor field) {
+        return ProtobufPrinter.typeName(field).equals(".google.protobuf.NullValue");
+    }
+
+    private static String text(FieldDescriptor field, Object value) {
+        return switch (field.getType()) {
+            case UINT32, FIXED32 -> Integer.toUnsignedString((Integer) value);
+            case UINT64, FIXED64 -> Long.toUnsignedString((Long) value);
+            default -> value.toString();
+        };
+    }
+}
