@@ -2,6 +2,9 @@ package io.splashdam.schemas.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
+import java.io.EOFException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +15,11 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.avro.ParseContext;
 import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.io.BinaryDecoder;
+import org.apache.avro.io.DatumReader;
+import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.util.SchemaResolver;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +42,10 @@ public final class AvroSchema implements ParsedSchema {
         Parsed parsed = Parsed.of(submitted, references, false);
         this.references = new LinkedHashMap<>(references);
         collectNamedTypes(parsed.schema(), 0);
+        long values = 0;
+        for (Schema type : namedTypes.values()) {
+            values = countMandatoryValues(type, 0, values);
+        }
         this.text = parsed.schema().toString(parsed.referencedTypes(), false);
         this.identity = Json.sorted(Json.readSchema(text));
         boolean mayNameClasses =
@@ -67,6 +79,57 @@ public final class AvroSchema implements ParsedSchema {
             default -> List.of();
         };
         children.forEach(child -> collectNamedTypes(child, depth + 1));
+    }
+
+    // Avro's reader creates records and fixed values before it reads a byte of them.
+    private static long countMandatoryValues(Schema type, int depth, long counted) {
+        SchemaType.requireAtMost(Json.MAX_DEPTH, depth, "levels of records that are not optional");
+        long count = counted + 1 + (type.getType() == Schema.Type.FIXED ? type.getFixedSize() : 0);
+        SchemaType.requireAtMost(SchemaType.MAX_CHARS, count, "values or fixed bytes that are not optional");
+        if (type.getType() == Schema.Type.RECORD) {
+            for (Schema.Field field : type.getFields()) {
+                count = countMandatoryValues(field.schema(), depth + 1, count);
+            }
+        }
+        return count;
+    }
+
+    /**
+     * Reads a whole payload with one of Avro's readers. Use this method if the reader may have another schema than the
+     * writer: Avro 1.12.2 checks the length of an array or map against the size of the <i>reader's</i> items, and so
+     * refuses valid data after a field was added to the items.
+     *
+     * @throws IOException if the payload was not written with the writer's schema
+     */
+    public static <T> T read(DatumReader<T> reader, Schema writer, byte[] bytes, int offset, int length)
+            throws IOException {
+        try {
+            return readAll(reader, bytes, offset, length);
+        } catch (EOFException e) {
+            // The direct decoder checks no lengths, so the writer's own schema checks them first.
+            readAll(
+                    new GenericDatumReader<>(writer, writer, new GenericData().setFastReaderEnabled(false)),
+                    bytes,
+                    offset,
+                    length);
+            return reader.read(
+                    null,
+                    DecoderFactory.get().directBinaryDecoder(new ByteArrayInputStream(bytes, offset, length), null));
+        }
+    }
+
+    private static <T> T readAll(DatumReader<T> reader, byte[] bytes, int offset, int length) throws IOException {
+        BinaryDecoder in = DecoderFactory.get().binaryDecoder(bytes, offset, length, null);
+        try {
+            T value = reader.read(null, in);
+            if (!in.isEnd()) {
+                throw new IOException("Bytes are left after the end of the value.");
+            }
+            return value;
+        } catch (StackOverflowError e) {
+            // Avro's readers have no limit on the depth of a recursive record.
+            throw new IOException("The value has too many levels.");
+        }
     }
 
     /**

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ValueNode;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -105,6 +106,8 @@ final class Json {
             return text.toString();
         } catch (Steps.Exhausted e) {
             throw new SerializationException("The payload of " + payloadBytes + " bytes expands to too much JSON.");
+        } catch (EOFException e) {
+            throw new SerializationException("The payload does not match its schema: it ends within a value.", e);
         } catch (IOException | RuntimeException e) {
             throw new SerializationException("The payload does not match its schema: " + firstLine(e), e);
         }

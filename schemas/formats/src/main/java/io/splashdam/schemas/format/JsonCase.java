@@ -24,9 +24,19 @@ record JsonCase(String type, List<JsonNode> parts, @Nullable Set<String> values)
 
     /** Returns cases that cover at least the values that match all schemas. */
     static List<JsonCase> split(List<JsonNode> schemas, Steps steps) {
+        return split(schemas, 0, steps);
+    }
+
+    /** Returns cases that cover at least the values of this case that also match a schema. */
+    Stream<JsonCase> and(JsonNode schema, Steps steps) {
+        return split(with(parts, List.of(schema), steps), parts.size(), steps).stream()
+                .filter(both -> both.type.equals(type));
+    }
+
+    private static List<JsonCase> split(List<JsonNode> schemas, int alreadySplit, Steps steps) {
         record Partial(List<JsonNode> parts, int next) {}
         List<JsonCase> cases = new ArrayList<>();
-        Queue<Partial> open = new ArrayDeque<>(List.of(new Partial(schemas, 0)));
+        Queue<Partial> open = new ArrayDeque<>(List.of(new Partial(schemas, alreadySplit)));
         while (!open.isEmpty()) {
             Partial partial = open.remove();
             if (partial.next() == partial.parts().size()) {
@@ -53,7 +63,7 @@ record JsonCase(String type, List<JsonNode> parts, @Nullable Set<String> values)
 
     // JsonNode.equals would compare whole trees, and not the targets of their links.
     @SuppressWarnings("ReferenceEquality")
-    static List<JsonNode> with(List<JsonNode> parts, List<JsonNode> more, Steps steps) {
+    private static List<JsonNode> with(List<JsonNode> parts, List<JsonNode> more, Steps steps) {
         steps.spend((1L + parts.size()) * (1L + more.size()));
         return Stream.concat(
                         parts.stream(),

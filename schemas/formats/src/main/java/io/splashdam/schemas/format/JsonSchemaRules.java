@@ -21,6 +21,9 @@ final class JsonSchemaRules {
     private static final int MAX_NESTED_SCHEMAS = 2 * Json.MAX_DEPTH;
     private static final int STEPS_PER_SCHEMA = 5;
 
+    /** Allows some hundred alternatives, each of which is compared with each of the other schema. */
+    private static final int MIN_SIZE = 100_000;
+
     private final Steps steps;
     private final Map<JsonNode, Integer> ids = new IdentityHashMap<>();
 
@@ -37,7 +40,7 @@ final class JsonSchemaRules {
     }
 
     static List<String> whyCannotRead(JsonNode reader, JsonNode writer) {
-        Steps steps = new Steps((JsonValidator.size(reader) + JsonValidator.size(writer)) / 10);
+        Steps steps = new Steps(MIN_SIZE + (JsonValidator.size(reader) + JsonValidator.size(writer)) / 20);
         try {
             return new JsonSchemaRules(steps)
                     .compare(JsonCase.conjuncts(reader).get(0), JsonCase.conjuncts(writer), FieldPath.ROOT);
@@ -161,8 +164,7 @@ final class JsonSchemaRules {
         }
         List<JsonNode> branches = reader.get(keyword)
                 .valueStream()
-                .filter(branch -> JsonCase.split(JsonCase.with(written.parts(), List.of(branch), steps), steps).stream()
-                        .anyMatch(both -> both.type().equals(written.type()) && mayHaveValues(both)))
+                .filter(branch -> written.and(branch, steps).anyMatch(this::mayHaveValues))
                 .toList();
         if (keyword.equals("oneOf") && branches.size() > 1) {
             return List.of(

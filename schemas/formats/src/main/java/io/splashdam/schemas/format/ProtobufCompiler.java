@@ -110,6 +110,9 @@ final class ProtobufCompiler {
         }
         if (element instanceof DescriptorProto message) {
             checkFields(message);
+        } else if (element instanceof FieldDescriptorProto field
+                && !field.getType().name().matches("TYPE_(STRING|BYTES)")) {
+            SchemaType.requireAtMost(Json.MAX_DIGITS, field.getDefaultValue().length(), "digits in a default");
         }
     }
 

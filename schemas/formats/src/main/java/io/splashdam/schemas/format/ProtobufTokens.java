@@ -34,6 +34,10 @@ final class ProtobufTokens {
         if (token.equals("\"") || token.equals("'") || text.startsWith("/*", matcher.start(1))) {
             throw error("A string or comment is not closed");
         }
+        // protobuf-java needs quadratic time to parse a number.
+        if (token.length() > Json.MAX_DIGITS && !isAtString()) {
+            throw error("A name or number is too long");
+        }
         return current;
     }
 

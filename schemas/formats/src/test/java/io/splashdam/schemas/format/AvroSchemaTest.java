@@ -127,6 +127,25 @@ class AvroSchemaTest {
     }
 
     @Test
+    void readsOldItemsOfAnArrayAfterAFieldWasAdded() throws IOException {
+        String items = "{'type':'array','items':{'type':'record','name':'L','fields':[{'name':'a','type':'int'}%s]}}";
+        AvroSchema writer = avro(items.formatted(""));
+        var reader = new GenericDatumReader<>(
+                writer.schema(),
+                avro(items.formatted(",{'name':'b','type':'double','default':0.5}"))
+                        .schema());
+        byte[] payload = writer.fromJson("[{\"a\":1}]", null);
+
+        assertThat(AvroSchema.read(reader, writer.schema(), payload, 0, payload.length))
+                .hasToString("[{\"a\": 1, \"b\": 0.5}]");
+        assertThatThrownBy(() -> AvroSchema.read(reader, writer.schema(), payload, 0, 1))
+                .isInstanceOf(IOException.class);
+        // If this fails, Avro has been fixed and the second attempt in AvroSchema.read can be removed.
+        assertThatThrownBy(() -> reader.read(null, DecoderFactory.get().binaryDecoder(payload, null)))
+                .hasMessageContaining("Collection claims");
+    }
+
+    @Test
     void plainBytesHaveNoLength() {
         assertThat(avro("'bytes'").fromJson("\"AQI=\"", null)).containsExactly(1, 2);
         assertThat(avro("'bytes'").toJson(ByteBuffer.wrap(new byte[] {1, 2}))).isEqualTo("\"AQI=\"");

@@ -11,11 +11,13 @@ import com.google.protobuf.ByteString;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.avro.generic.GenericDatumReader;
 import org.apache.kafka.common.errors.SerializationException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -94,7 +96,7 @@ class HostileInputTest {
 
     @Test
     void refusesLongNamesThatEachMemberWouldCopy() {
-        String name = "n".repeat(400_000);
+        String name = "nnn.".repeat(100_000) + "n";
 
         assertInvalid(
                 () -> avro("{'type':'record','name':'R','namespace':'" + name + "','fields':[]}"), "qualified name");
@@ -119,33 +121,50 @@ class HostileInputTest {
     }
 
     /** Returns a record with two fields of the same type, which is such a record again. It has 2^40 leaves. */
-    private static String doublingRecord() {
+    private static String doublingRecord(String wrapper) {
         String type = "{'type':'record','name':'R0','fields':[]}";
         for (int i = 1; i <= 40; i++) {
             type =
-                    "{'type':'record','name':'R%d','fields':[{'name':'a','type':%s,'default':{}},{'name':'b','type':'R%d','default':{}}]}"
-                            .formatted(i, type, i - 1);
+                    "{'type':'record','name':'R%d','fields':[{'name':'a','type':%s,'default':{}},{'name':'b','type':%s,'default':{}}]}"
+                            .formatted(i, wrapper.formatted(type), wrapper.formatted("'R" + (i - 1) + "'"));
         }
         return type;
     }
 
     @Test
     void limitsAvroRecordsThatDouble() {
-        AvroSchema schema = avro(doublingRecord());
+        AvroSchema unions = avro(doublingRecord("[%s]"));
 
-        assertThat(schema.whyCannotRead(avro(doublingRecord()))).isEmpty();
-        assertThat(schema.whyCannotRead(avro("{'type':'record','name':'R40','fields':[]}")))
+        assertInvalid(() -> avro(doublingRecord("%s")), "that are not optional");
+        assertInvalid(() -> avro("{'type':'fixed','name':'F','size':2000000000}"), "fixed bytes");
+        assertThat(unions.whyCannotRead(avro(doublingRecord("[%s]")))).isEmpty();
+        assertThat(unions.whyCannotRead(avro("{'type':'record','name':'R40','fields':[]}")))
                 .containsExactly(Comparison.TOO_COMPLEX);
-        assertRefused(() -> schema.toJson(ByteBuffer.allocate(0)), "too much JSON");
-        assertRefused(() -> schema.fromJson("{}", null), "too many");
+        assertRefused(() -> unions.fromJson("{}", null), "too many");
     }
 
     @Test
     void limitsAvroRecordsWithoutEnd() {
-        AvroSchema schema = avro("{'type':'record','name':'R','fields':[{'name':'f','type':'R','default':{}}]}");
+        AvroSchema schema = avro("{'type':'record','name':'R','fields':[{'name':'f','type':['R'],'default':{}}]}");
+        byte[] zeros = new byte[1_000_000];
 
-        assertRefused(() -> schema.toJson(ByteBuffer.allocate(0)), "nesting depth");
+        assertInvalid(
+                () -> avro("{'type':'record','name':'R','fields':[{'name':'f','type':'R'}]}"), "levels of records");
+        assertRefused(() -> schema.toJson(ByteBuffer.wrap(zeros)), "nesting depth");
         assertRefused(() -> schema.fromJson("{}", null), "more than 200 levels");
+        assertThatThrownBy(() -> AvroSchema.read(
+                        new GenericDatumReader<>(schema.schema()), schema.schema(), zeros, 0, zeros.length))
+                .hasMessageContaining("too many levels");
+    }
+
+    @Test
+    void refusesLongNumbersInProtobufFiles() {
+        var file = proto("message M { optional uint64 a = 1; }").descriptor().toProto().toBuilder();
+        file.getMessageTypeBuilder(0).getFieldBuilder(0).setDefaultValue("9".repeat(500_000));
+
+        assertInvalid(
+                () -> proto(Base64.getEncoder().encodeToString(file.build().toByteArray())), "digits in a default");
+        assertInvalid(() -> proto("option features.field_presence = " + "9".repeat(500_000) + ";"), "too long");
     }
 
     @Test
@@ -164,7 +183,7 @@ class HostileInputTest {
             {'type':'map','values':'null'} | 80a8d6b907 | does not match
             'string' | 80a8d6b907 | A length exceeds
             ['bytes'] | 0001 | A length exceeds
-            {'type':'fixed','name':'F','size':2000000000} | 00 | A length exceeds
+            {'type':'fixed','name':'F','size':500000} | 00 | A length exceeds
             ['null','int'] | 04 | unknown index
             'int' | 0202 | Bytes are left
             """)

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.SerializationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +118,15 @@ class JsonSchemaTest {
         assertThatThrownBy(() -> json(schema).fromJson(expand(document), null))
                 .isInstanceOf(SerializationException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void anEventCanBeAddedToManyOthers() {
+        IntFunction<ParsedSchema> events = count -> json(IntStream.range(0, count)
+                .mapToObj(i -> "{CLOSED,'required':['kind'],'properties':{'kind':{'const':" + i + "}}}")
+                .collect(Collectors.joining(",", "{'oneOf':[", "]}")));
+
+        assertThat(events.apply(101).whyCannotRead(events.apply(100))).isEmpty();
     }
 
     @Test

@@ -18,7 +18,6 @@ import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
-import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
 
 /** Both readers of Avro decide, and its own check of compatibility must agree. */
@@ -97,8 +96,8 @@ final class RandomAvro implements RandomPairsTest.RandomFormat {
             new GenericDatumWriter<>(written)
                     .write(datum(written, random, 0), EncoderFactory.get().directBinaryEncoder(bytes, null));
             GenericData model = new GenericData().setFastReaderEnabled(i % 2 == 0);
-            Object value = new GenericDatumReader<>(written, read, model)
-                    .read(null, DecoderFactory.get().binaryDecoder(bytes.toByteArray(), null));
+            Object value = AvroSchema.read(
+                    new GenericDatumReader<>(written, read, model), written, bytes.toByteArray(), 0, bytes.size());
             assertThat(model.validate(read, value)).isTrue();
             String json = writer.toJson(ByteBuffer.wrap(bytes.toByteArray()));
             assertThat(writer.toJson(ByteBuffer.wrap(writer.fromJson(json, null))))
