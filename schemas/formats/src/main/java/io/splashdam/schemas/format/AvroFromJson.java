@@ -155,12 +155,15 @@ final class AvroFromJson {
         throw at.path().mismatch(AvroRules.describe(union), value);
     }
 
-    /** Returns the indexes of the branches. 5 prefers an integer, and 5.0 a float or double. */
+    /** Returns the indexes of the branches. Those come first that would print the value as it is, and 5 not as 5.0. */
     private static List<Integer> order(List<Schema> branches, JsonNode value, Place at) {
         Comparator<Integer> byKind = Comparator.comparing(i -> {
             Schema.Type type = branches.get(i).getType();
             boolean isFloating = type == Schema.Type.FLOAT || type == Schema.Type.DOUBLE;
-            return value.isNumber() && !at.isDefault() && isFloating == value.isIntegralNumber();
+            boolean changesValue = type == Schema.Type.RECORD
+                    ? branches.get(i).getFields().size() != value.size()
+                    : value.isNumber() && isFloating == value.isIntegralNumber();
+            return changesValue && !at.isDefault();
         });
         return IntStream.range(0, branches.size()).boxed().sorted(byKind).toList();
     }

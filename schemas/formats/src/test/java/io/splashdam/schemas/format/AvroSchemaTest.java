@@ -62,6 +62,7 @@ class AvroSchemaTest {
             ['null','string'] | null | 00
             ['int','long'] | 4294967296 | 028080808020
             ['double','int'] | 5 | 020a
+            [{'type':'record','name':'A','fields':[{'name':'x','type':'int','default':1}]},{'type':'map','values':'int'}] | {} | 0200
             'float' | 0.1 | cdcccc3d
             'double' | 'NaN' | 000000000000f87f
             'bytes' | '/wA=' | 04ff00
