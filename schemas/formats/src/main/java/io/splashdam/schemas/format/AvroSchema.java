@@ -182,9 +182,23 @@ public final class AvroSchema implements ParsedSchema {
         return AvroFromJson.convert(schema, json);
     }
 
-    /** Avro resolves a name that is used before its definition by recursion. */
+    /** Avro walks the schema once for each named type, and resolves a name before its definition by recursion. */
     private static final class LimitedContext extends ParseContext {
+        private static final int MAX_TYPES_TIMES_CHARS = 1_000_000_000;
+
         private final Set<String> undefined = new HashSet<>();
+        private final int maxTypes;
+        private int types;
+
+        LimitedContext(int chars) {
+            maxTypes = MAX_TYPES_TIMES_CHARS / Math.max(1, chars);
+        }
+
+        @Override
+        public void put(Schema type) {
+            SchemaType.requireAtMost(maxTypes, ++types, "named types, which is the limit for its size");
+            super.put(type);
+        }
 
         @Override
         public Schema find(String name, String namespace) {
@@ -200,7 +214,9 @@ public final class AvroSchema implements ParsedSchema {
 
     private record Parsed(Schema schema, List<Schema> referencedTypes) {
         static Parsed of(String text, Map<String, String> references, boolean removesClasses) {
-            Schema.Parser parser = new Schema.Parser(new LimitedContext()).setValidateDefaults(false);
+            int chars = text.length()
+                    + references.values().stream().mapToInt(String::length).sum();
+            Schema.Parser parser = new Schema.Parser(new LimitedContext(chars)).setValidateDefaults(false);
             references.forEach((name, reference) -> parse(parser, name, reference, removesClasses));
             List<Schema> referencedTypes = new ArrayList<>(parser.getTypes().values());
             return new Parsed(parse(parser, "", text, removesClasses), referencedTypes);
@@ -210,7 +226,9 @@ public final class AvroSchema implements ParsedSchema {
             try {
                 JsonNode tree = Json.readSchema(text);
                 limitNamesAndRemoveClasses(tree);
-                return parser.parse(removesClasses ? tree.toString() : text);
+                String json = removesClasses ? tree.toString() : text;
+                // Only parse resolves names, and it does so for all texts that the parser has seen.
+                return name.isEmpty() ? parser.parse(json) : parser.parseInternal(json);
             } catch (RuntimeException e) {
                 throw InvalidSchemaException.of(e, name);
             }

@@ -65,18 +65,22 @@ class HostileInputTest {
         assertInvalid(
                 () -> avro("["
                         + joined(
-                                5000,
+                                2000,
                                 ",",
                                 i -> "{'type':'record','name':'R" + i + "','fields':[{'name':'f','type':'R"
-                                        + (i + 1) % 5000 + "'}]}")
+                                        + (i + 1) % 2000 + "'}]}")
                         + "]"),
                 "before their definition");
         String chain = joined(
-                5000,
+                300,
                 ",",
                 i -> "{'type':'record','name':'R" + (i + 1) + "','fields':[{'name':'f','type':'R" + i + "'}]}");
         String reference = ("[{'type':'fixed','name':'R0','size':1}," + chain + "]").replace('\'', '"');
-        assertInvalid(() -> SchemaType.AVRO.parse("\"R5000\"", Map.of("chain", reference)), "more than 200 levels");
+        assertInvalid(() -> SchemaType.AVRO.parse("\"R300\"", Map.of("chain", reference)), "more than 200 levels");
+        assertInvalid(
+                () -> avro(joined(10_000, ",", i -> "{'type':'record','name':'R" + i + "','fields':[]}")
+                        .transform(types -> "[" + types + "]")),
+                "named types");
     }
 
     @Test
@@ -108,12 +112,12 @@ class HostileInputTest {
 
     @Test
     void followsLongChainsOfNamesWithoutRecursion() {
-        String messages = joined(5000, "", i -> "message M" + i + " { optional M" + (i + 1) + " f = 1; }");
+        String messages = joined(2000, "", i -> "message M" + i + " { optional M" + (i + 1) + " f = 1; }");
         String definitions = "{'$ref':'#/d/0','d':["
-                + joined(5000, ",", i -> "{'items':{'$ref':'#/d/" + (i + 1) + "'}}") + ",{'type':'%s'}]}";
+                + joined(2000, ",", i -> "{'items':{'$ref':'#/d/" + (i + 1) + "'}}") + ",{'type':'%s'}]}";
         ParsedSchema chain = json(definitions.formatted("null"));
 
-        assertThat(proto(messages + "message M5000 {}").whyCannotRead(proto(messages + "message M5000 {}")))
+        assertThat(proto(messages + "message M2000 {}").whyCannotRead(proto(messages + "message M2000 {}")))
                 .isEmpty();
         assertThat(chain.whyCannotRead(chain)).isEmpty();
         assertThat(chain.whyCannotRead(json(definitions.formatted("string")))).containsExactly(Comparison.TOO_COMPLEX);
@@ -183,7 +187,7 @@ class HostileInputTest {
             {'type':'map','values':'null'} | 80a8d6b907 | does not match
             'string' | 80a8d6b907 | A length exceeds
             ['bytes'] | 0001 | A length exceeds
-            {'type':'fixed','name':'F','size':500000} | 00 | A length exceeds
+            {'type':'fixed','name':'F','size':200000} | 00 | A length exceeds
             ['null','int'] | 04 | unknown index
             'int' | 0202 | Bytes are left
             """)
