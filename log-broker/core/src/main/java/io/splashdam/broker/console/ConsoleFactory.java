@@ -15,7 +15,7 @@ public interface ConsoleFactory {
      * @param config contains the limits
      * @throws IOException if the address cannot be bound. The message is a single line with the address and a remedy.
      */
-    Server open(InetSocketAddress address, ConsoleConfig config, Pages pages) throws IOException;
+    Server open(InetSocketAddress address, ConsoleConfig config, HttpHandler handler) throws IOException;
 
     /** Represents an open port. */
     interface Server extends AutoCloseable {

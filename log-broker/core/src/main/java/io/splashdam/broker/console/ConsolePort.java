@@ -6,11 +6,12 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the port that {@code console.listener} describes. */
+/** Opens HTTP ports, such as the one that {@code console.listener} describes. */
 public final class ConsolePort {
     private ConsolePort() {}
 
@@ -28,9 +29,33 @@ public final class ConsolePort {
         }
     }
 
+    /**
+     * Opens a server for any handler.
+     *
+     * @throws IOException if that fails. The message is a single line with the address and a remedy.
+     */
+    public static ConsoleFactory.Server serve(InetSocketAddress address, ConsoleConfig limits, HttpHandler handler)
+            throws IOException {
+        String at = address.getHostString() + ":" + address.getPort();
+        if (address.isUnresolved()) {
+            throw new IOException(
+                    "cannot listen on " + at + ": the host name is not known; correct it, or use an IP address");
+        }
+        ConsoleFactory factory = ServiceLoader.load(ConsoleFactory.class)
+                .findFirst()
+                .orElseThrow(() -> new IOException("Cannot serve HTTP on " + at
+                        + ": splashdam-server is not on the class path. Add the dependency"
+                        + " io.splashdam:splashdam-server."));
+        return factory.open(address, limits, handler);
+    }
+
     /** Returns the address that is tried first. The console must not be off. */
     public static InetSocketAddress address(ConsoleConfig config) {
-        Endpoint at = Objects.requireNonNull(config.listen());
+        return address(Objects.requireNonNull(config.listen()));
+    }
+
+    /** Returns the address to which an endpoint is bound. */
+    public static InetSocketAddress address(Endpoint at) {
         return new InetSocketAddress(at.host().isEmpty() ? "0.0.0.0" : at.host(), at.port());
     }
 }

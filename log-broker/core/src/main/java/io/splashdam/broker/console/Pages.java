@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. May block while a login is checked, or while the disk or a coordinator is slow.
  */
-public final class Pages {
+public final class Pages implements HttpHandler {
     private static final String APPLICATIONS = "applications";
     private static final List<String> ADDRESSES = List.of("/health", "/ready", "/metrics", "/applications");
 
@@ -34,12 +34,22 @@ public final class Pages {
         this.requiredTls = requiredTls;
     }
 
-    /** Returns an engine for a connection with HTTPS, or null if there is no certificate. */
+    @Override
     public @Nullable SSLEngine newServerEngine() {
         return requiredTls != null ? requiredTls.get() : site.monitors().newServerEngine();
     }
 
-    /** Returns the response to a request. */
+    @Override
+    public List<String> methodsWithBody(String path) {
+        return path.startsWith(Request.API) ? List.of("POST") : List.of();
+    }
+
+    @Override
+    public Page error(int status, String reason) {
+        return Page.error(status, reason);
+    }
+
+    @Override
     public Page at(Request request) {
         List<String> path = request.path();
         HttpGuard.Refusal foreign = guard.checkSite(request.headers(), !request.isApi());

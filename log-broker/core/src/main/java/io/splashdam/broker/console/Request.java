@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param uri has a path that begins with a slash
  * @param headers returns the value of a header, or null
- * @param body the body of a POST request; null for GET and HEAD
+ * @param body the body of the request; null for GET and HEAD
  */
 public record Request(
+        String method,
         URI uri,
         Function<String, @Nullable String> headers,
         InetAddress peer,
@@ -25,6 +26,16 @@ public record Request(
         @Nullable ByteBuffer body) {
     /** The beginning of the paths of the JSON API. Only they accept POST. */
     public static final String API = "/api/";
+
+    /** Creates a POST request if there is a body, and otherwise a GET request. */
+    public Request(
+            URI uri,
+            Function<String, @Nullable String> headers,
+            InetAddress peer,
+            boolean isTls,
+            @Nullable ByteBuffer body) {
+        this(body == null ? "GET" : "POST", uri, headers, peer, isTls, body);
+    }
 
     /** Returns true for the JSON API. */
     public boolean isApi() {

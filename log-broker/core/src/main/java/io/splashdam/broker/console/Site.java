@@ -117,18 +117,8 @@ public final class Site {
     public ConsoleFactory.Server serve(
             InetSocketAddress address, ConsoleConfig limits, @Nullable Supplier<SSLEngine> requiredTls)
             throws IOException {
-        String at = address.getHostString() + ":" + address.getPort();
-        if (address.isUnresolved()) {
-            throw new IOException(
-                    "cannot listen on " + at + ": the host name is not known; correct it, or use an IP address");
-        }
-        ConsoleFactory factory = ServiceLoader.load(ConsoleFactory.class)
-                .findFirst()
-                .orElseThrow(() -> new IOException("Cannot open the console on " + at
-                        + ": splashdam-server is not on the class path. Add the dependency"
-                        + " io.splashdam:splashdam-server."));
         HttpGuard ofPort = guard.withHosts(List.of(address.getHostString()));
-        return factory.open(address, limits, new Pages(this, ofPort, requiredTls));
+        return ConsolePort.serve(address, limits, new Pages(this, ofPort, requiredTls));
     }
 
     /** Returns the applications in the order of their names. */

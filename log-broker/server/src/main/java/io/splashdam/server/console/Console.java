@@ -16,14 +16,14 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.splashdam.broker.access.HttpClients;
 import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.broker.console.ConsoleFactory;
-import io.splashdam.broker.console.Pages;
+import io.splashdam.broker.console.HttpHandler;
 import io.splashdam.broker.console.Request;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Opens the HTTP server of a broker or of applications. */
+/** Opens the HTTP server of a broker, of its schema registry or of applications. */
 public final class Console implements ConsoleFactory {
     static final int MAX_LINE_BYTES = 4096;
     static final int MAX_HEADER_BYTES = 8192;
@@ -37,8 +37,8 @@ public final class Console implements ConsoleFactory {
             Math.max(8 << 20, Runtime.getRuntime().maxMemory() / 16);
 
     @Override
-    public Server open(InetSocketAddress address, ConsoleConfig config, Pages pages) throws IOException {
-        return new RunningConsole(address, config, pages);
+    public Server open(InetSocketAddress address, ConsoleConfig config, HttpHandler handler) throws IOException {
+        return new RunningConsole(address, config, handler);
     }
 
     /** A running console. Started and closed by its owner. */
@@ -53,14 +53,16 @@ public final class Console implements ConsoleFactory {
         private final Workers apiThreads = new Workers("api", API_THREADS, loop.next());
         private final HttpClients clients;
         private final ConsoleConfig config;
+        private final HttpHandler handler;
         private final Channel acceptor;
 
-        RunningConsole(InetSocketAddress address, ConsoleConfig config, Pages pages) throws IOException {
+        RunningConsole(InetSocketAddress address, ConsoleConfig config, HttpHandler handler) throws IOException {
             this.host = address.getHostString();
             this.config = config;
+            this.handler = handler;
             this.clients = new HttpClients(config.maxConnections(), MAX_HELD_BYTES);
             try {
-                this.acceptor = bind(address, pages);
+                this.acceptor = bind(address);
                 this.port = ((InetSocketAddress) acceptor.localAddress()).getPort();
             } catch (IOException | RuntimeException failed) {
                 end();
@@ -68,14 +70,14 @@ public final class Console implements ConsoleFactory {
             }
         }
 
-        private Channel bind(InetSocketAddress address, Pages pages) throws IOException {
+        private Channel bind(InetSocketAddress address) throws IOException {
             ChannelFuture bound = new ServerBootstrap()
                     .group(loop)
                     .channel(NioServerSocketChannel.class)
                     .childHandler(new ChannelInitializer<>() {
                         @Override
                         protected void initChannel(Channel channel) {
-                            accept(channel, pages);
+                            accept(channel);
                         }
                     })
                     .bind(address)
@@ -92,10 +94,11 @@ public final class Console implements ConsoleFactory {
 
         /** Slow logins and queries must not delay the probes, and searches must not delay the metrics. */
         private Workers threadsFor(Request request) {
-            return request.isProbe() ? probeThreads : request.isApi() ? apiThreads : pageThreads;
+            boolean isApi = !handler.methodsWithBody(request.uri().getRawPath()).isEmpty();
+            return isApi ? apiThreads : request.isProbe() ? probeThreads : pageThreads;
         }
 
-        private void accept(Channel channel, Pages pages) {
+        private void accept(Channel channel) {
             connections.add(channel);
             HttpClients.Connection client =
                     clients.open(((InetSocketAddress) channel.remoteAddress()).getAddress(), channel::close);
@@ -104,9 +107,9 @@ public final class Console implements ConsoleFactory {
                     .setMaxInitialLineLength(MAX_LINE_BYTES)
                     .setMaxHeaderSize(MAX_HEADER_BYTES);
             channel.pipeline()
-                    .addLast(new OptionalTls(pages))
+                    .addLast(new OptionalTls(handler))
                     .addLast(new HttpServerCodec(limits))
-                    .addLast(new HttpRequestHandler(pages, this::threadsFor, client, config.requestTimeoutMs()));
+                    .addLast(new HttpRequestHandler(handler, this::threadsFor, client, config.requestTimeoutMs()));
         }
 
         @Override

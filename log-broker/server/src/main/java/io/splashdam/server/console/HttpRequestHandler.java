@@ -22,8 +22,8 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.ssl.SslHandler;
 import io.splashdam.broker.access.HttpClients;
 import io.splashdam.broker.access.HttpGuard;
+import io.splashdam.broker.console.HttpHandler;
 import io.splashdam.broker.console.Page;
-import io.splashdam.broker.console.Pages;
 import io.splashdam.broker.console.Request;
 import io.splashdam.broker.supervision.RepeatLog;
 import java.net.InetAddress;
@@ -53,19 +53,20 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
                     + " require-trusted-types-for 'script'";
 
-    private final Pages pages;
+    private final HttpHandler handler;
     private final Function<Request, Workers> threads;
     private final HttpClients.Connection client;
     private final RequestBody body;
     private final long timeoutMs;
-    private @Nullable HttpRequest post;
+    private @Nullable HttpRequest withBody;
     private boolean isComplete;
 
-    HttpRequestHandler(Pages pages, Function<Request, Workers> threads, HttpClients.Connection client, long timeoutMs) {
-        this.pages = pages;
+    HttpRequestHandler(
+            HttpHandler handler, Function<Request, Workers> threads, HttpClients.Connection client, long timeoutMs) {
+        this.handler = handler;
         this.threads = threads;
         this.client = client;
-        this.body = new RequestBody(client);
+        this.body = new RequestBody(client, handler);
         this.timeoutMs = timeoutMs;
     }
 
@@ -85,15 +86,15 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             send(context, refusal(part.decoderResult().cause()), false);
         } else if (part instanceof HttpRequest request) {
             client.identify(request.headers().get(HttpHeaderNames.AUTHORIZATION));
-            if (request.method().equals(HttpMethod.POST) && request.uri().startsWith(Request.API)) {
-                post = request;
+            if (handler.methodsWithBody(request.uri()).contains(request.method().name())) {
+                withBody = request;
             } else {
                 onRequest(context, request);
             }
-        } else if (post != null && part instanceof HttpContent content) {
+        } else if (withBody != null && part instanceof HttpContent content) {
             body.add(content.content());
             if (part instanceof LastHttpContent) {
-                onRequest(context, post);
+                onRequest(context, withBody);
             }
         }
     }
@@ -101,22 +102,25 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private void onRequest(ChannelHandlerContext context, HttpRequest request) {
         isComplete = true;
         boolean isHead = request.method().equals(HttpMethod.HEAD);
-        Page refusal = post != null || isHead || request.method().equals(HttpMethod.GET)
+        Page refusal = withBody != null || isHead || request.method().equals(HttpMethod.GET)
                 ? body.refusal()
-                : Page.error(Page.METHOD_NOT_ALLOWED, "Only GET and HEAD are supported, and POST below /api/");
+                : handler.error(Page.METHOD_NOT_ALLOWED, "This path does not support " + request.method());
         if (refusal != null) {
             send(context, refusal, false);
             return;
         }
         URI uri = uri(request.uri());
         if (uri == null) {
-            send(context, Page.error(Page.BAD_REQUEST, "The path is invalid; use percent-encoding"), isHead);
+            send(context, handler.error(Page.BAD_REQUEST, "The path is invalid; use percent-encoding"), isHead);
             return;
         }
         InetAddress peer = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
         boolean isTls = context.pipeline().get(SslHandler.class) != null;
-        ByteBuffer content = post == null ? null : ByteBuffer.wrap(body.take());
-        respond(context, new Request(uri, request.headers()::get, peer, isTls, content), isHead);
+        ByteBuffer content = withBody == null ? null : ByteBuffer.wrap(body.take());
+        respond(
+                context,
+                new Request(request.method().name(), uri, request.headers()::get, peer, isTls, content),
+                isHead);
     }
 
     private static @Nullable URI uri(String target) {
@@ -137,31 +141,31 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
 
     private Page page(Request request) {
         try {
-            return pages.at(request);
+            return handler.at(request);
         } catch (RuntimeException | Error unexpected) {
             errors.error("The page {} could not be created", request.uri().getRawPath(), unexpected);
-            return Page.error(Page.SERVER_ERROR, "This page failed; see the log for the cause");
+            return handler.error(Page.SERVER_ERROR, "This page failed; see the log for the cause");
         }
     }
 
-    private static Page refusal(Throwable cause) {
+    private Page refusal(Throwable cause) {
         if (cause instanceof TooLongHttpLineException) {
-            return Page.error(
+            return handler.error(
                     REQUEST_URI_TOO_LONG.code(),
                     "The request line is longer than " + Console.MAX_LINE_BYTES + " bytes");
         }
         if (cause instanceof TooLongHttpHeaderException) {
-            return Page.error(
+            return handler.error(
                     REQUEST_HEADER_FIELDS_TOO_LARGE.code(),
                     "The headers are longer than " + Console.MAX_HEADER_BYTES + " bytes");
         }
-        return Page.error(Page.BAD_REQUEST, "This is not an HTTP request");
+        return handler.error(Page.BAD_REQUEST, "This is not an HTTP request");
     }
 
     private void send(ChannelHandlerContext context, Page page, boolean isHead) {
         byte[] body = page.body().getBytes(StandardCharsets.UTF_8);
         if (!client.hold(body.length)) {
-            send(context, Page.error(Page.UNAVAILABLE, "Too many large responses are waiting; try again."), isHead);
+            send(context, handler.error(Page.UNAVAILABLE, "Too many large responses are waiting; try again."), isHead);
             return;
         }
         FullHttpResponse response = new DefaultFullHttpResponse(

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
-import io.splashdam.broker.console.Pages;
+import io.splashdam.broker.console.HttpHandler;
 import io.splashdam.server.net.TlsReplyLimit;
 import javax.net.ssl.SSLEngine;
 
@@ -12,16 +12,16 @@ import javax.net.ssl.SSLEngine;
 final class OptionalTls extends ChannelInboundHandlerAdapter {
     private static final byte HANDSHAKE_RECORD = 22;
 
-    private final Pages pages;
+    private final HttpHandler handler;
 
-    OptionalTls(Pages pages) {
-        this.pages = pages;
+    OptionalTls(HttpHandler handler) {
+        this.handler = handler;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        SSLEngine engine = bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD ? pages.newServerEngine() : null;
+        SSLEngine engine = bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD ? handler.newServerEngine() : null;
         if (engine != null) {
             context.pipeline().addAfter(context.name(), null, new SslHandler(engine));
             context.pipeline().addFirst(new TlsReplyLimit());

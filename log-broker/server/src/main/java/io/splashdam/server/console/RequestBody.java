@@ -3,6 +3,7 @@ package io.splashdam.server.console;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.splashdam.broker.access.HttpClients;
+import io.splashdam.broker.console.HttpHandler;
 import io.splashdam.broker.console.Page;
 import java.io.ByteArrayOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -12,11 +13,13 @@ final class RequestBody {
     static final int MAX_BYTES = 2 << 20;
 
     private final HttpClients.Connection client;
+    private final HttpHandler handler;
     private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private @Nullable Page refusal;
 
-    RequestBody(HttpClients.Connection client) {
+    RequestBody(HttpClients.Connection client, HttpHandler handler) {
         this.client = client;
+        this.handler = handler;
     }
 
     /** Adds a part. The rest of a refused body is skipped, because a client that still sends would miss the response. */
@@ -25,11 +28,11 @@ final class RequestBody {
             return;
         }
         if (bytes.size() + part.readableBytes() > MAX_BYTES) {
-            refusal = Page.error(
+            refusal = handler.error(
                     Page.TOO_LARGE,
                     "The request has more than " + MAX_BYTES + " bytes; use the command line for this.");
         } else if (!client.hold(bytes.size() + part.readableBytes())) {
-            refusal = Page.error(Page.UNAVAILABLE, "Too many large requests are waiting; try again.");
+            refusal = handler.error(Page.UNAVAILABLE, "Too many large requests are waiting; try again.");
         } else {
             bytes.writeBytes(ByteBufUtil.getBytes(part));
             return;

@@ -1,9 +1,9 @@
 /**
- * The HTTP server of brokers and applications. It contains the network code; the pages come from {@link
- * io.splashdam.broker.console.Pages}.
+ * The HTTP server of brokers and applications. It contains the network code; the pages come from an {@link
+ * io.splashdam.broker.console.HttpHandler}.
  *
  * <pre>
- *   HTTP ► Console ─► one request, one response, a timeout ─► Pages
+ *   HTTP ► Console ─► one request, one response, a timeout ─► HttpHandler
  *                     event loop                              worker threads, which may block
  * </pre>
  *

@@ -1,0 +1,21 @@
+package io.splashdam.broker.console;
+
+import java.util.List;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
+/** Provides the responses of an HTTP port. The server only moves bytes and applies limits. Thread-safe. */
+public interface HttpHandler {
+    /** Returns an engine for a connection with HTTPS, or null if there is no certificate. */
+    @Nullable
+    SSLEngine newServerEngine();
+
+    /** Returns the methods besides GET and HEAD that a path accepts. Only a path of an API has any. */
+    List<String> methodsWithBody(String path);
+
+    /** Returns the response to a request. May block. */
+    Page at(Request request);
+
+    /** Returns the response to a request that the server has refused, or that has failed. */
+    Page error(int status, String reason);
+}
