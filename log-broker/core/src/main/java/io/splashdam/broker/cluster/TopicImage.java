@@ -40,12 +40,16 @@ public record TopicImage(
         configs = Map.copyOf(configs);
     }
 
-    /**
-     * Returns whether this is an internal topic of Splashdam: {@code __consumer_offsets} or {@code
-     * __transaction_state}.
-     */
+    /** Returns whether this is {@code __consumer_offsets}, {@code __transaction_state} or {@code __schemas}. */
     public boolean isInternal() {
-        return name.equals(ClusterImage.OFFSETS_TOPIC) || name.equals(ClusterImage.TRANSACTIONS_TOPIC);
+        return isInternal(name);
+    }
+
+    /** Returns whether a topic with this name is internal. */
+    public static boolean isInternal(String name) {
+        return name.equals(ClusterImage.OFFSETS_TOPIC)
+                || name.equals(ClusterImage.TRANSACTIONS_TOPIC)
+                || name.equals(ClusterImage.SCHEMAS_TOPIC);
     }
 
     /**

@@ -62,10 +62,12 @@ public final class TopicConfig {
     /**
      * Returns the configuration of an existing topic. {@code __transaction_state} does not inherit {@code durability=os}. A
      * coordinator that has lost records issues producer epochs again, and any topic would take the new batches for retries.
+     * Neither does {@code __schemas}, because a lost schema makes records unreadable.
      */
     public static TopicConfig ofExisting(BrokerConfig broker, TopicImage topic) {
         Map<String, String> overrides = new HashMap<>(topic.configs());
-        if (topic.name().equals(ClusterImage.TRANSACTIONS_TOPIC)
+        if ((topic.name().equals(ClusterImage.TRANSACTIONS_TOPIC)
+                        || topic.name().equals(ClusterImage.SCHEMAS_TOPIC))
                 && "os".equals(broker.settings().text(TopicSettings.DURABILITY))) {
             overrides.putIfAbsent(TopicSettings.DURABILITY.name(), "fsync");
         }

@@ -107,6 +107,9 @@ public final class Topics {
      * @param validateOnly whether the request is only checked and nothing is created
      */
     public CompletableFuture<Outcome> create(NewTopic request, boolean validateOnly) {
+        if (request.name().equals(ClusterImage.SCHEMAS_TOPIC) && !owner.isNone()) {
+            return belongsToRegistry();
+        }
         Outcome refusal = NewTopicCheck.check(request, image.get(), config.current());
         if (refusal != null) {
             return CompletableFuture.completedFuture(refusal);
@@ -161,7 +164,7 @@ public final class Topics {
         }
         ReplicationDefaults defaults = config.current().replicationDefaults();
         return switch (request.name()) {
-            case ClusterImage.OFFSETS_TOPIC -> defaults.offsetsTopicFactor();
+            case ClusterImage.OFFSETS_TOPIC, ClusterImage.SCHEMAS_TOPIC -> defaults.offsetsTopicFactor();
             case ClusterImage.TRANSACTIONS_TOPIC -> defaults.transactionsTopicFactor();
             default -> defaults.factor();
         };
@@ -202,6 +205,11 @@ public final class Topics {
 
     /** Applies changes to the settings of a topic, in their order. Other settings stay as they are. */
     public CompletableFuture<Outcome> alterConfigs(String name, List<ConfigChange> changes, boolean validateOnly) {
+        // A reassignment sets the throttles.
+        if (name.equals(ClusterImage.SCHEMAS_TOPIC)
+                && !changes.stream().allMatch(change -> change.name().endsWith(".throttled.replicas"))) {
+            return belongsToRegistry();
+        }
         ConfigUpdate update = new ConfigUpdate(
                 changes,
                 now -> TopicConfig.of(config.current(), now).with(changes).overrides());
@@ -211,10 +219,20 @@ public final class Topics {
 
     /** Replaces all settings of the topic by {@code configs}. */
     public CompletableFuture<Outcome> replaceConfigs(String name, Map<String, String> configs, boolean validateOnly) {
+        if (name.equals(ClusterImage.SCHEMAS_TOPIC)) {
+            return belongsToRegistry();
+        }
         ConfigUpdate update = ConfigUpdate.replacement(
                 () -> TopicConfig.of(config.current(), configs).overrides());
         long more = MetadataSizes.of(configs) - MetadataSizes.of(configsOf(name));
         return memory.changeTopic(name, owner, more, () -> controller.configureTopic(name, update, validateOnly));
+    }
+
+    private static CompletableFuture<Outcome> belongsToRegistry() {
+        return CompletableFuture.completedFuture(refused(
+                ErrorCode.INVALID_REQUEST,
+                "Topic '" + ClusterImage.SCHEMAS_TOPIC + "' is created and configured only by the schema registry,"
+                        + " because a lost schema makes records unreadable."));
     }
 
     private Map<String, String> configsOf(String name) {
@@ -251,7 +269,7 @@ public final class Topics {
         return refused(
                 ErrorCode.INVALID_REQUEST,
                 "Topic '" + internalTopic
-                        + "' cannot get more partitions: the partition of a group or a transactional id"
+                        + "' cannot get more partitions: the partition of a group, a transactional id or a schema"
                         + " depends on their number.");
     }
 

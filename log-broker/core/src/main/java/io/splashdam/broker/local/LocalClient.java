@@ -382,6 +382,10 @@ public final class LocalClient {
      *     high watermark or the disk fails
      */
     public CompletableFuture<Long> deleteRecordsBefore(String topic, int number, long offset) {
+        if (topic.equals(ClusterImage.SCHEMAS_TOPIC)) {
+            return CompletableFuture.failedFuture(new LocalException(
+                    ErrorCode.INVALID_TOPIC_EXCEPTION, "The records of " + topic + " cannot be deleted."));
+        }
         if (cluster != null) {
             return cluster.deleteRecords(new TopicPartition(topic, number), offset);
         }

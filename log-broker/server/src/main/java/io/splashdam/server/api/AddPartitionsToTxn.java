@@ -98,7 +98,8 @@ record AddPartitionsToTxn(Supplier<ClusterImage> images, TransactionCoordinator 
     private Map<TopicPartition, ErrorCode> check(AddPartitionsRequest add, Permissions permissions) {
         Map<TopicPartition, ErrorCode> errors = new HashMap<>();
         for (TopicPartition each : add.partitions()) {
-            if (isInternal(each) || !permissions.authorizeTopic(AclOperation.WRITE, each.topic())) {
+            // Clients add the offsets of groups with AddOffsetsToTxn.
+            if (TopicImage.isInternal(each.topic()) || !permissions.authorizeTopic(AclOperation.WRITE, each.topic())) {
                 errors.put(each, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
             } else if (!exists(each)) {
                 errors.put(each, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
@@ -125,15 +126,6 @@ record AddPartitionsToTxn(Supplier<ClusterImage> images, TransactionCoordinator 
         CompletionStage<AddPartitionsResponse> verification =
                 isVerifying ? transactions.verify(add, ignored -> {}) : transactions.add(add);
         return verification.thenApply(verified -> results(topics, each -> errorForVersion(version, verified.of(each))));
-    }
-
-    /**
-     * Returns whether the partition belongs to an internal topic. Clients cannot add these; offsets of groups are added
-     * by {@link AddOffsetsToTxn}.
-     */
-    private static boolean isInternal(TopicPartition partition) {
-        return partition.topic().equals(ClusterImage.OFFSETS_TOPIC)
-                || partition.topic().equals(ClusterImage.TRANSACTIONS_TOPIC);
     }
 
     private boolean exists(TopicPartition partition) {

@@ -1,7 +1,7 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.Broker;
-import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicImage;
@@ -94,7 +94,7 @@ final class Produce {
         ProduceRequest request = decoded.request();
         ProduceResponse response = new ProduceResponse(request);
         int throttleMs = requestContext.throttle().throttleMs();
-        var validation = new Validation(request, response, requestContext.permissions(), pendingResponse);
+        var validation = new Validation(request, response, requestContext, pendingResponse);
         // A small request can contain gigabytes after decompression.
         connection.turns().repeat(validation::checkNextRow, isComplete -> {
             if (!isComplete) {
@@ -155,7 +155,7 @@ final class Produce {
     private final class Validation {
         private final ProduceRequest request;
         private final ProduceResponse response;
-        private final Permissions permissions;
+        private final RequestContext client;
         private final PendingResponse pending;
         private final long nowMs = clock.millis();
         private final boolean isAllowed;
@@ -166,13 +166,13 @@ final class Produce {
         private @Nullable ProducedTransaction transaction;
         private int nextRow;
 
-        Validation(ProduceRequest request, ProduceResponse response, Permissions permissions, PendingResponse pending) {
+        Validation(ProduceRequest request, ProduceResponse response, RequestContext client, PendingResponse pending) {
             this.request = request;
             this.response = response;
-            this.permissions = permissions;
+            this.client = client;
             this.pending = pending;
             String id = request.transactionalId();
-            isAllowed = id == null || permissions.authorizeTransaction(AclOperation.WRITE, id);
+            isAllowed = id == null || client.permissions().authorizeTransaction(AclOperation.WRITE, id);
             rows = new PartitionBatches[request.partitions().size()];
         }
 
@@ -181,7 +181,7 @@ final class Produce {
             if (nextRow < rows.length) {
                 int row = nextRow;
                 if (isAllowed) {
-                    rows[row] = held(row, check(request, row, response, permissions, nowMs));
+                    rows[row] = held(row, check(request, row, response, client, nowMs));
                 } else {
                     response.fail(row, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, null);
                 }
@@ -212,11 +212,11 @@ final class Produce {
     }
 
     private @Nullable PartitionBatches check(
-            ProduceRequest request, int row, ProduceResponse response, Permissions permissions, long nowMs) {
+            ProduceRequest request, int row, ProduceResponse response, RequestContext client, long nowMs) {
         ProduceRequest.ProducePartition wanted = request.partitions().get(row);
         TopicImage topic = lookup.topic(wanted.topic());
-        ErrorCode refusal =
-                Refusals.ofTopic(permissions, AclOperation.WRITE, wanted.topic().name(), topic);
+        ErrorCode refusal = Refusals.ofTopic(
+                client.permissions(), AclOperation.WRITE, wanted.topic().name(), topic);
         if (!refusal.isNone()) {
             response.fail(row, refusal, null);
             return null;
@@ -233,7 +233,7 @@ final class Produce {
                     "acks=" + request.acks() + " is invalid; it must be -1, 0 or 1.");
             return null;
         }
-        if (topic.isInternal()) {
+        if (topic.isInternal() && !isFromRegistry(topic, client)) {
             response.fail(
                     row,
                     ErrorCode.INVALID_TOPIC_EXCEPTION,
@@ -242,6 +242,14 @@ final class Produce {
         }
         ByteBuffer valid = validRecords(rules.of(topic), request, row, response, nowMs);
         return valid == null ? null : new PartitionBatches(partition, valid);
+    }
+
+    /** The client id keeps administrators, and all clients of a cluster without ACLs, from writing by mistake. */
+    private boolean isFromRegistry(TopicImage topic, RequestContext client) {
+        return topic.name().equals(ClusterImage.SCHEMAS_TOPIC)
+                && lookup.controlPlane() != null
+                && String.valueOf(client.clientId()).matches("broker-\\d+")
+                && client.permissions().allowsCluster(AclOperation.CLUSTER_ACTION);
     }
 
     /** Names the leader if there is another one, so that the producer retries there without a delay (KIP-951). */

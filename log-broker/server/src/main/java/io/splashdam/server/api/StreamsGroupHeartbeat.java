@@ -42,8 +42,11 @@ record StreamsGroupHeartbeat(
             ErrorCode.UNSUPPORTED_VERSION,
             "The streams protocol is disabled in this cluster. Set the feature streams.version to 1.");
 
-    private static final Set<String> BROKERS_TOPICS =
-            Set.of(ClusterImage.OFFSETS_TOPIC, ClusterImage.TRANSACTIONS_TOPIC, "__share_group_state");
+    private static final Set<String> BROKERS_TOPICS = Set.of(
+            ClusterImage.OFFSETS_TOPIC,
+            ClusterImage.TRANSACTIONS_TOPIC,
+            ClusterImage.SCHEMAS_TOPIC,
+            "__share_group_state");
 
     static boolean isEnabled(ClusterImage image) {
         return Feature.STREAMS_VERSION.finalizedLevel(image) > 0;
