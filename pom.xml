@@ -100,6 +100,8 @@
     <postgresql.version>42.7.14</postgresql.version>
     <sqlite.version>3.54.1.0</sqlite.version>
 
+    <!-- Its jar contains the only client of Confluent's for Java that Maven Central has. -->
+    <flink.avro.registry.version>2.3.0</flink.avro.registry.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <asm.version>9.9.1</asm.version>

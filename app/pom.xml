@@ -21,6 +21,8 @@
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-console</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-registry</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-samples</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-perf</artifactId></dependency>
     <!-- Listeners encrypt with BoringSSL on these platforms, and with the JDK elsewhere. -->

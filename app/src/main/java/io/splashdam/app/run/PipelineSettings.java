@@ -60,7 +60,7 @@ record PipelineSettings(
                     + "|cluster\\.timeout\\.ms|replication\\.factor");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
     private static final Set<String> OPTIONS =
-            Set.of("app", "classpath", "embedded", "bootstrap", "listen", "http", "console");
+            Set.of("app", "classpath", "embedded", "bootstrap", "listen", "http", "console", "schemas");
 
     /**
      * Sorts and validates the keys.
@@ -88,6 +88,13 @@ record PipelineSettings(
         Map<String, String> topics = take(left, TopicKeys::isDeclaration);
         Map<String, String> broker = broker(take(left, key -> key.startsWith("broker.")));
         String console = console(left.remove("console"), embedded == null ? Map.of() : broker, http);
+        String schemas = left.remove("schemas");
+        if (schemas != null) {
+            if (needsLog && embedded == null) {
+                throw usage("--schemas requires --embedded; for the registry of a cluster, set schema.registry.url");
+            }
+            broker.put("schemas.listener", schemas);
+        }
         // A single application may have settings of its own that begin with "app.".
         Map<String, Map<String, String>> apps =
                 app == null ? apps(take(left, key -> key.startsWith("app."))) : Map.of();

@@ -49,8 +49,8 @@ public final class RunCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "FILE",
             description =
-                    "A properties file with settings. The keys app, classpath, embedded, bootstrap, listen, http and"
-                            + " console have the same meaning as the options. app.NAME.class defines one of several applications,"
+                    "A properties file with settings. The keys app, classpath, embedded, bootstrap, listen, http, console and"
+                            + " schemas have the same meaning as the options. app.NAME.class defines one of several applications,"
                             + " topic.NAME.partitions a topic, and source.NAME.type=file|directory|jdbc|topic and"
                             + " sink.NAME.type=file|jdbc|http connectors. With connector.class instead of type, a connector is a"
                             + " plugin of Kafka Connect. docs/pipelines.md describes all keys.")
@@ -114,6 +114,13 @@ public final class RunCommand implements Callable<Integer> {
             description = "Address of the web console (default: 127.0.0.1:9644, or a free port if that is in use).")
     @Nullable
     String console;
+
+    @Option(
+            names = "--schemas",
+            paramLabel = "HOST:PORT",
+            description = "With --embedded: serve a schema registry at this address, such as 127.0.0.1:8081.")
+    @Nullable
+    String schemas;
 
     @Option(
             names = "--exit-at-end",
@@ -208,6 +215,7 @@ public final class RunCommand implements Callable<Integer> {
         options.computeIfAbsent("listen", key -> listen);
         options.computeIfAbsent("http", key -> http);
         options.computeIfAbsent("console", key -> console);
+        options.computeIfAbsent("schemas", key -> schemas);
         if (isBackfill) {
             options.put("backfill", "true");
             options.put("backfill.keep.windows", String.valueOf(isKeepingWindows));

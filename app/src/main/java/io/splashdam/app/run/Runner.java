@@ -144,10 +144,13 @@ final class Runner {
             String kafka = port == null ? null : splashdam.listen(port);
             String where = kafka == null ? "data=" + data : "kafka=" + kafka + " data=" + data;
             ConsoleFactory.Server console = splashdam.broker().console();
+            ConsoleFactory.Server registry = splashdam.broker().schemaRegistry();
             run(
                     parts,
                     Embedded.on(splashdam),
-                    console == null ? where : where + " console=" + console.url(),
+                    where
+                            + (console == null ? "" : " console=" + console.url())
+                            + (registry == null ? "" : " schemas=" + registry.url()),
                     worker -> WorkerPlace.inBroker(
                             splashdam.broker(), data, () -> kafka == null ? splashdam.listen(0) : kafka));
         }

@@ -52,6 +52,7 @@ import picocli.CommandLine.Mixin;
             "  splashdam broker",
             "  splashdam broker --data /var/lib/splashdam --listen 127.0.0.1:9092",
             "  splashdam broker --console 127.0.0.1:8080     (then open http://127.0.0.1:8080)",
+            "  splashdam broker --schemas 127.0.0.1:8081     (with a schema registry)",
             "  splashdam broker --connect 127.0.0.1:8083 --plugins ./plugins     (with Kafka Connect)",
             "  splashdam broker --config broker.properties --set log.retention.hours=24",
             "  splashdam broker --listen 0.0.0.0:9092 --set advertised.listeners=PLAINTEXT://db1.example:9092",
@@ -152,15 +153,14 @@ public final class BrokerCommand implements Callable<Integer> {
             for (ListenerConfig listener : config.network().listeners()) {
                 warnIfExposed(config, listener);
             }
-            Endpoint consoleAt = config.console().listen();
-            if (consoleAt != null) {
-                if (!broker.authentication().requiresLogin()) {
-                    warnIfExposed("console.listener", consoleAt);
-                }
+            if (!broker.authentication().requiresLogin()) {
+                warnIfExposed("console.listener", config.console().listen());
+                warnIfExposed("schemas.listener", config.schemasListener());
             }
             warnIfControllerIsExposed(config);
             broker.markReady();
             printReady(listeners, broker.console(), data);
+            printSchemaRegistry(broker.schemaRegistry());
             CompletableFuture<String> failure =
                     controlPlane == null ? new CompletableFuture<>() : controlPlane.failure();
             if (worker != null) {
@@ -211,11 +211,13 @@ public final class BrokerCommand implements Callable<Integer> {
         if (worker != null) {
             throw CommandFailure.usage("--connect requires the role broker", "run `splashdam connect` instead");
         }
+        if (config.schemasListener() != null) {
+            throw CommandFailure.usage("--schemas requires the role broker", "give this option to the brokers");
+        }
         try (var node =
                 ControlPlaneFactory.load().startController(config, disk(data), InstantSource.system(), stopped)) {
-            Endpoint consoleAt = config.console().listen();
-            if (consoleAt != null && !config.authentication().isEnabled()) {
-                warnIfExposed("console.listener", consoleAt);
+            if (!config.authentication().isEnabled()) {
+                warnIfExposed("console.listener", config.console().listen());
             }
             warnIfControllerIsExposed(config);
             printReady(
@@ -247,6 +249,9 @@ public final class BrokerCommand implements Callable<Integer> {
             return Broker.start(
                     config, disk(data), Broker.Threads.OWN, InstantSource.system(), new SecureRandom(), controlPlane);
         } catch (IOException | UncheckedIOException e) {
+            if (String.valueOf(e.getMessage()).startsWith("schemas.listener=")) {
+                throw failure("", e);
+            }
             Endpoint at = config.console().listen();
             throw failure(
                     at != null && hasCause(e, java.net.BindException.class)
@@ -293,8 +298,8 @@ public final class BrokerCommand implements Callable<Integer> {
      * Prints a warning if other machines can reach the port, which has no authentication: they could read,
      * write and delete all records.
      */
-    private void warnIfExposed(String setting, Endpoint endpoint) {
-        if (!isLoopback(endpoint.host())) {
+    private void warnIfExposed(String setting, @Nullable Endpoint endpoint) {
+        if (endpoint != null && !isLoopback(endpoint.host())) {
             terminal.err()
                     .println("warning: " + setting + "=" + endpoint
                             + " is reachable from other machines without authentication;"
@@ -341,6 +346,13 @@ public final class BrokerCommand implements Callable<Integer> {
         long ms = msSinceStart(System.currentTimeMillis());
         terminal.out().println("ready " + addresses + console + " data=" + data + " ms=" + ms);
         terminal.out().flush();
+    }
+
+    private void printSchemaRegistry(ConsoleFactory.@Nullable Server registry) {
+        if (registry != null) {
+            terminal.out().println("schemas url=" + registry.url());
+            terminal.out().flush();
+        }
     }
 
     private static String address(String host, int port) {

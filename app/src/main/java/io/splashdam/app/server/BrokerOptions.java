@@ -49,6 +49,12 @@ final class BrokerOptions {
     private @Nullable String console;
 
     @Option(
+            names = "--schemas",
+            paramLabel = "HOST:PORT",
+            description = "Serve a schema registry with Confluent's REST API at this address, such as 127.0.0.1:8081.")
+    private @Nullable String schemas;
+
+    @Option(
             names = "--quorum",
             paramLabel = "ID@HOST:PORT,…",
             description = "Form a cluster of these nodes, including this one. The ports are for their controllers."
@@ -117,6 +123,9 @@ final class BrokerOptions {
             }
             if (console != null) {
                 sources.flag("console.listener", console, "--console");
+            }
+            if (schemas != null) {
+                sources.flag("schemas.listener", schemas, "--schemas");
             }
             if (nodeId != null) {
                 sources.flag("node.id", String.valueOf(nodeId), "--node-id");

@@ -60,6 +60,15 @@ class RunOptionsTest {
     }
 
     @Test
+    void theRegistryBelongsToTheEmbeddedBroker(@TempDir Path temp) throws IOException {
+        String file = Files.writeString(temp.resolve("p.properties"), "schemas=localhost:1\nsource.in.type=file")
+                .toString();
+        assertThat(parse(file, "--embedded", "d").broker()).isEqualTo(Map.of("schemas.listener", "localhost:1"));
+        assertThat(parse(file, "--embedded", "d", "--schemas", "off").broker()).containsValue("off");
+        assertThatThrownBy(() -> parse(file, "--bootstrap", "there:9092")).hasMessageContaining("requires --embedded");
+    }
+
+    @Test
     void aFileThatIsNotThereIsOneLine() {
         assertThatThrownBy(() -> PipelineFile.read(Path.of("none.properties")))
                 .isInstanceOf(CommandFailure.class)

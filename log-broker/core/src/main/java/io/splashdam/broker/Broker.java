@@ -8,6 +8,7 @@ import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.Site;
@@ -85,6 +86,7 @@ public final class Broker implements AutoCloseable {
     private final @Nullable Peers peers;
     private final ProducerTraffic producerTraffic = new ProducerTraffic();
     private final ClientQuotas quotas;
+    private final ConsoleFactory.@Nullable Server schemaRegistry;
     private volatile ClusterImage image;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile boolean isAbandoned;
@@ -144,6 +146,7 @@ public final class Broker implements AutoCloseable {
         site().addRemote(remoteReports);
         mode.addMetrics(monitoring.metrics());
         monitoring.onComponentsStarted(directory, ring, groups(), transactions(), mode);
+        schemaRegistry = startup.openSchemaRegistry(this);
     }
 
     /**
@@ -391,6 +394,20 @@ public final class Broker implements AutoCloseable {
     /** Returns the HTTP listener for health checks and metrics, or null if {@code console.listener} is not set. */
     public ConsoleFactory.@Nullable Server console() {
         return monitoring.console();
+    }
+
+    /** Returns the port of the schema registry, or null if {@code schemas.listener} is not set. */
+    public ConsoleFactory.@Nullable Server schemaRegistry() {
+        return schemaRegistry;
+    }
+
+    /** Returns the value of {@code schema.registry.url} for clients on this machine, or null if there is no registry. */
+    public @Nullable String schemaRegistryUrl() {
+        Endpoint at = config().schemasListener();
+        if (at == null || schemaRegistry == null) {
+            return null;
+        }
+        return at.isEveryAddress() ? "http://127.0.0.1:" + schemaRegistry.port() : schemaRegistry.url();
     }
 
     /**

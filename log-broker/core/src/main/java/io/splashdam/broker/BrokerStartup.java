@@ -7,6 +7,8 @@ import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.AuthenticationConfig;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.controller.NewUsers;
@@ -237,6 +239,23 @@ final class BrokerStartup {
                 peers == null
                         ? Coordinators.ofSingleNode(components, topics)
                         : Coordinators.ofCluster(components, peers));
+    }
+
+    /** Returns null if no registry is configured. Its module is then not looked for. */
+    ConsoleFactory.@Nullable Server openSchemaRegistry(Broker broker) throws IOException {
+        Endpoint at = initial.schemasListener();
+        if (at == null) {
+            return null;
+        }
+        try {
+            return closeOnShutdown(ServiceLoader.load(SchemaRegistryFactory.class)
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("the schema registry is not on the class path; add the"
+                            + " dependency io.splashdam:splashdam-registry"))
+                    .open(broker, at));
+        } catch (IOException e) {
+            throw new IOException("schemas.listener=" + at.address() + ": " + e.getMessage(), e);
+        }
     }
 
     /** Returns null on a single node. */

@@ -186,6 +186,20 @@ public final class Splashdam implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns the value of {@code schema.registry.url} for clients on this machine. The registry requires the setting {@code
+     * schemas.listener}, such as {@code 127.0.0.1:0}, and {@code splashdam-registry} on the class path.
+     *
+     * @throws IllegalStateException if the setting is missing
+     */
+    public String schemaRegistryUrl() {
+        String url = broker.schemaRegistryUrl();
+        if (url == null) {
+            throw new IllegalStateException("This broker has no schema registry; set schemas.listener=127.0.0.1:0");
+        }
+        return url;
+    }
+
     /** Returns the broker itself, which gives access to its partitions, coordinators, metrics and status. */
     public Broker broker() {
         return broker;

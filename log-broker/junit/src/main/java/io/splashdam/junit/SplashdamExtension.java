@@ -127,6 +127,11 @@ public final class SplashdamExtension
         return this;
     }
 
+    /** Adds a schema registry on a free port. It requires {@code io.splashdam:splashdam-registry} on the class path. */
+    public SplashdamExtension schemas() {
+        return set("schemas.listener", "127.0.0.1:0");
+    }
+
     /** Sets a fixed port instead of a free one. Tests that run at the same time need different ports. */
     public synchronized SplashdamExtension port(int fixedPort) {
         requireNotStarted();
@@ -156,6 +161,11 @@ public final class SplashdamExtension
      */
     public String bootstrap() {
         return started().bootstrap();
+    }
+
+    /** Returns the value of {@code schema.registry.url}, after {@link #schemas}. It does not change after {@link #restart}. */
+    public String schemaRegistryUrl() {
+        return started().schemaRegistryUrl();
     }
 
     /** Returns a client that appends and reads records without a network connection. */
@@ -261,6 +271,9 @@ public final class SplashdamExtension
             return;
         }
         isOnDisk = wanted.onDisk();
+        if (wanted.schemas()) {
+            schemas();
+        }
         for (String topic : wanted.topics()) {
             topic(topic, wanted.partitions());
         }
@@ -291,13 +304,14 @@ public final class SplashdamExtension
     }
 
     private TestBroker prepared() {
-        BrokerConfig config = BrokerConfig.of(settings);
+        // Invalid settings must not leave a directory behind.
+        var unused = BrokerConfig.of(settings);
         if (!isOnDisk) {
-            return new TestBroker(config, new MemoryDisk(), Broker.Threads.CALLER, port);
+            return new TestBroker(settings, new MemoryDisk(), Broker.Threads.CALLER, port);
         }
         Path given = givenDirectory;
         directory = given == null ? TestDirectory.make() : given;
-        return new TestBroker(config, new FileDisk(directory), Broker.Threads.OWN, port);
+        return new TestBroker(settings, new FileDisk(directory), Broker.Threads.OWN, port);
     }
 
     private synchronized void recordFailure(ExtensionContext context) {

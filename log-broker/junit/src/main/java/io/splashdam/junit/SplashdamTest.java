@@ -36,4 +36,7 @@ public @interface SplashdamTest {
 
     /** Specifies whether records are stored in a temporary directory instead of in memory. */
     boolean onDisk() default false;
+
+    /** Specifies whether the broker has a schema registry, see {@link SplashdamExtension#schemas}. */
+    boolean schemas() default false;
 }

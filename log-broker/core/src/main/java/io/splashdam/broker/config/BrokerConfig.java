@@ -142,6 +142,7 @@ public final class BrokerConfig {
         problems.check(() -> CleaningConfig.of(settings, machine));
         problems.check(() -> GroupConfig.of(settings));
         problems.check(() -> ConsoleConfig.of(settings));
+        problems.check(() -> schemasListener(settings));
         // The defaults for topics must be valid together.
         problems.check(() -> TopicConfig.of(settings, Map.of()));
     }
@@ -347,6 +348,16 @@ public final class BrokerConfig {
     /** Returns the configuration of the HTTP console. */
     public ConsoleConfig console() {
         return console;
+    }
+
+    /** Returns the address of the schema registry, or null if it is off. */
+    public @Nullable Endpoint schemasListener() {
+        return schemasListener(settings);
+    }
+
+    private static @Nullable Endpoint schemasListener(Settings settings) {
+        Setting setting = BrokerSettings.SCHEMAS_LISTENER;
+        return ConsoleConfig.endpoint(setting, settings.text(setting), "off or HOST:PORT, such as 127.0.0.1:8081");
     }
 
     /** Returns {@code slow.request.ms}. */

@@ -190,6 +190,11 @@ final class BrokerSettings {
             NO_LIMIT,
             "The maximum duration of a connection to the console. Afterwards it is closed, even if the"
                     + " response is not complete."));
+    static final Setting SCHEMAS_LISTENER = add(text(
+            "schemas.listener",
+            null,
+            "The address of the schema registry: HOST:PORT or off. Port 0 is any free port. It is off by default, and"
+                    + " requires splashdam-registry on the class path."));
     static final Setting METRICS_MAX_SERIES = add(Setting.int32(
             "metrics.max.series",
             NONE,

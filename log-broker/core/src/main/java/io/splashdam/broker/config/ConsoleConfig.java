@@ -41,7 +41,10 @@ public record ConsoleConfig(
     public ConsoleConfig withListener(@Nullable String text) {
         boolean auto = "auto".equals(text);
         return new ConsoleConfig(
-                listen(auto ? "127.0.0.1:" + DEFAULT_PORT : text),
+                endpoint(
+                        BrokerSettings.CONSOLE_LISTENER,
+                        auto ? "127.0.0.1:" + DEFAULT_PORT : text,
+                        "auto, off or HOST:PORT, such as 127.0.0.1:9644"),
                 auto,
                 maxConnections,
                 requestTimeoutMs,
@@ -49,13 +52,14 @@ public record ConsoleConfig(
                 hostNames);
     }
 
-    private static @Nullable Endpoint listen(@Nullable String text) {
+    /** Returns the address of an HTTP port, or null if the port is off. */
+    static @Nullable Endpoint endpoint(Setting setting, @Nullable String text, String expected) {
         if (text == null || text.isEmpty() || text.equals("off")) {
             return null;
         }
-        String key = BrokerSettings.CONSOLE_LISTENER.name();
+        String key = setting.name();
         if (text.contains("://") || !text.contains(":")) {
-            throw new ConfigException(key, text, "expected auto, off or HOST:PORT, such as 127.0.0.1:9644");
+            throw new ConfigException(key, text, "expected " + expected);
         }
         return Endpoint.parse(key, "HTTP://" + text);
     }

@@ -14,7 +14,7 @@ final class LimitSettings {
             "client.state.max.bytes",
             45,
             Unit.BYTES,
-            "The maximum memory for producers, groups, offsets, transactional ids, fetch sessions and topics together.");
+            "The maximum memory for producers, groups, offsets, transactional ids, fetch sessions, topics and schemas together.");
     private static final Limit PRODUCERS = limit(
             "max.producer.states",
             20,
@@ -44,6 +44,11 @@ final class LimitSettings {
             Unit.BYTES,
             "The maximum memory for topics, partitions, and the settings of topics and groups. It does not limit"
                     + " records.");
+    private static final Limit SCHEMAS = limit(
+            "schemas.max.bytes",
+            15,
+            Unit.BYTES,
+            "The maximum memory for the schemas and subjects of the schema registry.");
     private static final Limit REPORTS = limit(
             "console.reports.max.bytes",
             3,
@@ -78,8 +83,8 @@ final class LimitSettings {
     }
 
     static void forEach(Consumer<Setting> action) {
-        for (Limit limit :
-                List.of(TOTAL, PRODUCERS, MEMBERS, OFFSETS, TRANSACTIONS, FETCH_SESSIONS, TOPICS, REPORTS, SECURITY)) {
+        for (Limit limit : List.of(
+                TOTAL, PRODUCERS, MEMBERS, OFFSETS, TRANSACTIONS, FETCH_SESSIONS, TOPICS, SCHEMAS, REPORTS, SECURITY)) {
             action.accept(limit.setting());
         }
     }
@@ -94,6 +99,7 @@ final class LimitSettings {
                 TRANSACTIONS.partOf(total, settings, machine),
                 FETCH_SESSIONS.partOf(total, settings, machine),
                 TOPICS.partOf(total, settings, machine),
+                SCHEMAS.partOf(total, settings, machine),
                 // Reports must not take room from the state that clients need.
                 REPORTS.budget(settings, machine, listener),
                 // An administrator must be able to lock out the user who has filled the total.

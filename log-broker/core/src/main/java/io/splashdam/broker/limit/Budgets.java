@@ -20,6 +20,7 @@ public record Budgets(
         Budget transactions,
         Budget fetchSessions,
         Budget topics,
+        Budget schemas,
         Budget reports,
         Budget security,
         long heapBytes) {
@@ -35,11 +36,13 @@ public record Budgets(
                 Budget.unlimited(),
                 Budget.unlimited(),
                 Budget.unlimited(),
+                Budget.unlimited(),
                 Long.MAX_VALUE);
     }
 
     /** Returns all budgets. */
     public List<Budget> all() {
-        return List.of(total, producers, members, offsets, transactions, fetchSessions, topics, reports, security);
+        return List.of(
+                total, producers, members, offsets, transactions, fetchSessions, topics, schemas, reports, security);
     }
 }

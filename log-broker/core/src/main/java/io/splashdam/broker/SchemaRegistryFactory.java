@@ -1,0 +1,15 @@
+package io.splashdam.broker;
+
+import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.console.ConsoleFactory;
+import java.io.IOException;
+
+/** Opens the schema registry of a broker. Loaded with {@link java.util.ServiceLoader}, because its module is optional. */
+public interface SchemaRegistryFactory {
+    /**
+     * Opens the port, and returns without reading the schemas.
+     *
+     * @throws IOException if the address cannot be bound. The message is a single line with the address and a remedy.
+     */
+    ConsoleFactory.Server open(Broker broker, Endpoint address) throws IOException;
+}

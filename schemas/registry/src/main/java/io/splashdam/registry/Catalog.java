@@ -1,0 +1,263 @@
+package io.splashdam.registry;
+
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Holds all subjects, schemas and settings. Only {@link #replay} changes it. Owned by the holder of the lock of its {@link Replica}. */
+final class Catalog {
+    /** The version number that stands for the last version of a subject. */
+    static final int LATEST = -1;
+
+    // The approximate sizes of the objects and map entries, without the texts that clients choose.
+    private static final int ID_BYTES = 200;
+    private static final int SCHEMA_BYTES = 200;
+    private static final int REFERENCE_BYTES = 120;
+    private static final int SUBJECT_BYTES = 250;
+
+    private final Budget.Ledger memory;
+    private final NavigableMap<String, NavigableMap<Integer, Version>> subjects = new TreeMap<>();
+    private final Map<Integer, Shared> schemas = new HashMap<>();
+    private final Map<String, Settings> settings = new HashMap<>();
+
+    /** These two outlive a permanent deletion, so that an id never stands for another schema. */
+    private final Map<Integer, String> digests = new HashMap<>();
+
+    private final Map<String, Integer> ids = new HashMap<>();
+    private long highestId;
+    private long revision;
+
+    /** @param isDeleted true after a soft deletion, which hides the version but keeps its id readable */
+    record Version(String subject, int number, Schema schema, boolean isDeleted, Owner owner) {
+        @Override
+        public String toString() {
+            return "version " + number + " of " + subject;
+        }
+    }
+
+    /** @param subjects has an element for each version with this schema */
+    private record Shared(Schema schema, Owner owner, List<String> subjects) {}
+
+    Catalog(Budget budget) {
+        memory = budget.newLedger();
+    }
+
+    /** Applies a record of the log. Returns false if it is ignored, because its writer had not seen all changes. */
+    boolean replay(Change.Entry entry) {
+        if (entry.revision() < revision) {
+            return false;
+        }
+        // If records were lost by damage, each of them may have used an id.
+        highestId += entry.revision() - revision;
+        revision = entry.revision() + 1;
+        if (entry.change() instanceof Change.Register register) {
+            add(register, Owner.stored(entry.owner(), 0));
+        } else if (entry.change() instanceof Change.Delete delete) {
+            delete.versions().forEach(number -> delete(delete.subject(), number, delete.permanent()));
+        } else if (entry.change() instanceof Change.Configure configure) {
+            configure(configure.subject(), configure.settings());
+        }
+        return true;
+    }
+
+    private void add(Change.Register change, Owner owner) {
+        memory.add(owner, growthBy(change));
+        Schema schema = change.schema();
+        digests.putIfAbsent(schema.id(), schema.digest());
+        ids.putIfAbsent(schema.digest(), schema.id());
+        highestId = Math.max(highestId, schema.id());
+        Shared shared = schemas.computeIfAbsent(schema.id(), id -> new Shared(schema, owner, new ArrayList<>(1)));
+        shared.subjects.add(change.subject());
+        subjects.computeIfAbsent(change.subject(), name -> new TreeMap<>())
+                .put(change.version(), new Version(change.subject(), change.version(), shared.schema, false, owner));
+    }
+
+    private void delete(String subject, int number, boolean isPermanent) {
+        NavigableMap<Integer, Version> versions = of(subject);
+        Version version = versions.get(number);
+        if (version == null) {
+            return;
+        }
+        if (!isPermanent) {
+            versions.put(number, new Version(subject, number, version.schema, true, version.owner));
+            return;
+        }
+        versions.remove(number);
+        memory.add(version.owner, -bytesOf(subject));
+        if (versions.isEmpty()) {
+            subjects.remove(subject);
+            configure(subject, Settings.NONE);
+        }
+        Shared shared = Objects.requireNonNull(schemas.get(version.schema.id()));
+        shared.subjects.remove(subject);
+        if (shared.subjects.isEmpty()) {
+            schemas.remove(version.schema.id());
+            memory.add(shared.owner, -bytesOf(shared.schema));
+        }
+    }
+
+    private void configure(String subject, Settings changed) {
+        memory.add(Owner.NONE, growthBy(new Change.Configure(subject, changed)));
+        settings.compute(subject, (name, before) -> changed.equals(Settings.NONE) ? null : changed);
+    }
+
+    /** Throws a {@link Refusal} unless the memory of a change fits into the share of its user. */
+    void admit(Change change, Owner owner) {
+        // An administrator must be able to leave the mode READONLY, in order to delete schemas.
+        if (!change.subject().equals(Settings.GLOBAL)
+                && !memory.budget().admit(owner, growthBy(change), change.subject())) {
+            throw new Refusal(Refusal.NOT_PERMITTED, memory.budget().message());
+        }
+    }
+
+    private long growthBy(Change change) {
+        if (change instanceof Change.Register register) {
+            Schema schema = register.schema();
+            return bytesOf(change.subject())
+                    + (digests.containsKey(schema.id()) ? 0 : ID_BYTES)
+                    + (schemas.containsKey(schema.id()) ? 0 : bytesOf(schema));
+        }
+        if (change instanceof Change.Configure configure) {
+            return (configure.settings().equals(Settings.NONE) ? 0 : bytesOf(change.subject()))
+                    - (settings.containsKey(change.subject()) ? bytesOf(change.subject()) : 0);
+        }
+        return 0;
+    }
+
+    private static long bytesOf(String subject) {
+        return SUBJECT_BYTES + textBytes(subject);
+    }
+
+    private static long bytesOf(Schema schema) {
+        long bytes = SCHEMA_BYTES + textBytes(schema.text());
+        for (Schema.Reference each : schema.references()) {
+            bytes += REFERENCE_BYTES + textBytes(each.name()) + textBytes(each.subject());
+        }
+        return bytes;
+    }
+
+    private static long textBytes(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > 0xff) {
+                return 2L * text.length();
+            }
+        }
+        return text.length();
+    }
+
+    /** Returns the number of changes so far. */
+    long revision() {
+        return revision;
+    }
+
+    /** Returns the names of all subjects in their order, also those that are soft-deleted. */
+    Set<String> subjects() {
+        return subjects.keySet();
+    }
+
+    /** Returns the versions of a subject, the oldest first. There are none if it is unknown. */
+    List<Version> versions(String subject, boolean withDeleted) {
+        return of(subject).values().stream()
+                .filter(version -> withDeleted || !version.isDeleted)
+                .toList();
+    }
+
+    /** Returns the versions of a subject, or throws a {@link Refusal} if there are none. */
+    List<Version> requireVersions(String subject, boolean withDeleted) {
+        List<Version> versions = versions(subject, withDeleted);
+        if (versions.isEmpty()) {
+            throw new Refusal(Refusal.UNKNOWN_SUBJECT, "Subject '" + subject + "' not found.");
+        }
+        return versions;
+    }
+
+    /** Returns a version, which may be {@link #LATEST}, or null. */
+    @Nullable
+    Version version(String subject, int number, boolean withDeleted) {
+        Stream<Version> candidates = number == LATEST
+                ? of(subject).descendingMap().values().stream()
+                : Stream.ofNullable(of(subject).get(number));
+        return candidates
+                .filter(version -> withDeleted || !version.isDeleted)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns a version, or throws a {@link Refusal}. */
+    Version requireVersion(String subject, int number, boolean withDeleted) {
+        Version version = version(subject, number, withDeleted);
+        if (version == null) {
+            requireVersions(subject, withDeleted);
+            throw new Refusal(Refusal.UNKNOWN_VERSION, "Version " + number + " of '" + subject + "' not found.");
+        }
+        return version;
+    }
+
+    private NavigableMap<Integer, Version> of(String subject) {
+        return subjects.getOrDefault(subject, Collections.emptyNavigableMap());
+    }
+
+    /** Returns the versions that refer to one of some versions. */
+    Stream<Version> referrers(Collection<Version> targets, boolean withDeleted) {
+        return subjects.values().stream()
+                .flatMap(versions -> versions.values().stream())
+                .filter(version -> (withDeleted || !version.isDeleted)
+                        && !version.schema.references().isEmpty()
+                        && targets.stream().anyMatch(target -> version.schema.refersTo(target.subject, target.number)));
+    }
+
+    @Nullable
+    Schema schema(int id) {
+        Shared shared = schemas.get(id);
+        return shared == null ? null : shared.schema;
+    }
+
+    /** Returns the subjects that have a version with this id, also a soft-deleted one. */
+    Stream<String> subjectsOf(int id) {
+        Shared shared = schemas.get(id);
+        return shared == null ? Stream.empty() : shared.subjects.stream().distinct();
+    }
+
+    /** Returns the id that a schema has or has had, and otherwise the next new one. */
+    long idFor(Schema schema) {
+        Integer known = ids.get(schema.digest());
+        return known == null ? highestId + 1 : known;
+    }
+
+    /** Returns whether the id of a schema stands for another one, or has done so. */
+    boolean isTaken(Schema schema) {
+        Schema present = schema(schema.id());
+        return present != null
+                ? !present.hasContentOf(schema)
+                : !digests.getOrDefault(schema.id(), schema.digest()).equals(schema.digest());
+    }
+
+    /** Returns what is set for a subject itself, or for {@link Settings#GLOBAL}. */
+    Settings ownSettings(String subject) {
+        return settings.getOrDefault(subject, Settings.NONE);
+    }
+
+    /** Returns the settings that apply to a subject. None of them is null. */
+    Settings settings(String subject) {
+        return ownSettings(subject).or(ownSettings(Settings.GLOBAL)).or(Settings.DEFAULTS);
+    }
+
+    /** Throws a {@link Refusal} in the mode READONLY. */
+    void requireWritable(String subject) {
+        if (settings(subject).mode() == Settings.Mode.READONLY) {
+            String what = subject.equals(Settings.GLOBAL) ? "The registry" : "Subject '" + subject + "'";
+            throw new Refusal(Refusal.NOT_PERMITTED, what + " is in the mode READONLY; set the mode READWRITE first.");
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.splashdam.registry;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.splashdam.broker.console.Page;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes requests, responses and the records of the log. Fields that are null are left out. Thread-safe. */
+final class Json {
+    /** A schema is one token. As a tree, a body of small tokens would take twenty times its size. */
+    private static final int MAX_REQUEST_TOKENS = 10_000;
+
+    private static final int MAX_RESPONSE_CHARS = 4 << 20;
+
+    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxTokenCount(MAX_REQUEST_TOKENS)
+                            .build())
+                    .build())
+            .defaultPropertyInclusion(JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, null))
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
+    private Json() {}
+
+    /** Returns the body of a request, or throws a {@link Refusal}. */
+    static JsonNode object(@Nullable ByteBuffer body) {
+        String problem = "";
+        try {
+            JsonNode tree = body == null
+                    ? null
+                    : MAPPER.readTree(body.array(), body.arrayOffset() + body.position(), body.remaining());
+            if (tree != null && tree.isObject()) {
+                return tree;
+            }
+        } catch (IOException e) {
+            problem = ": " + (e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage());
+        }
+        throw new Refusal(Page.BAD_REQUEST, "The body of the request is not a JSON object" + problem + ".");
+    }
+
+    /** Returns a response, or throws a {@link Refusal} before it takes too much memory. */
+    static String text(Object response) {
+        var text = new StringWriter() {
+            @Override
+            public void write(char[] chars, int from, int count) {
+                if (getBuffer().length() + count > MAX_RESPONSE_CHARS) {
+                    throw new IllegalStateException("too large");
+                }
+                super.write(chars, from, count);
+            }
+        };
+        try {
+            MAPPER.writeValue(text, response);
+            return text.toString();
+        } catch (IOException | IllegalStateException e) {
+            throw new Refusal(
+                    Page.BAD_REQUEST,
+                    "The response would have more than " + MAX_RESPONSE_CHARS + " characters; add offset and limit.");
+        }
+    }
+
+    static byte[] bytes(Change.Entry entry) {
+        try {
+            return MAPPER.writeValueAsBytes(entry);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns null if the value has a field or a constant that this version does not know. */
+    static Change.@Nullable Entry entry(byte[] value) {
+        try {
+            return MAPPER.readValue(value, Change.Entry.class);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.splashdam.registry;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.access.Caller;
+import io.splashdam.broker.access.HttpGuard;
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.console.HttpHandler;
+import io.splashdam.broker.console.Page;
+import io.splashdam.broker.console.Request;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
+/** Admits the requests of the registry's port as the console does (ADR 108), and gives every error Confluent's form. Thread-safe. */
+record Port(Broker broker, HttpGuard guard, Routes routes) implements HttpHandler {
+    private static final String CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
+
+    @Override
+    public @Nullable SSLEngine newServerEngine() {
+        return broker.authentication().newServerEngine();
+    }
+
+    @Override
+    public List<String> methodsWithBody(String path) {
+        return List.of("POST", "PUT", "DELETE");
+    }
+
+    @Override
+    public Page at(Request request) {
+        String accepted = String.valueOf(request.headers().apply("Accept"));
+        String type = accepted.contains("application/json") && !accepted.contains(CONTENT_TYPE)
+                ? "application/json"
+                : CONTENT_TYPE;
+        try {
+            return new Page(Page.OK, type, routes.respond(request, admit(request)), null, 0);
+        } catch (Refusal refusal) {
+            return page(refusal, type);
+        }
+    }
+
+    private Access admit(Request request) {
+        require(guard.checkSite(request.headers(), false));
+        boolean isPrivate = request.isTls() || request.peer().isLoopbackAddress();
+        if (!isPrivate && broker.authentication().hasTls()) {
+            throw new Refusal(Page.FORBIDDEN, "The broker uses TLS, so other machines must use https:// here.");
+        }
+        var known = new AtomicReference<>(
+                broker.authorizer().permissionsOf(new Caller(Caller.ANONYMOUS, request.peer(), "HTTP")));
+        HttpUsers everyUser = broker.httpUsers(permissions -> {
+            known.set(permissions);
+            return true;
+        });
+        require(HttpGuard.checkLogin(everyUser, "a login", request.headers(), request.peer(), request.isTls()));
+        return new Access(Objects.requireNonNull(known.get()), isPrivate);
+    }
+
+    private static void require(HttpGuard.@Nullable Refusal refusal) {
+        if (refusal != null) {
+            throw new Refusal(refusal.status(), refusal.message() + ".");
+        }
+    }
+
+    @Override
+    public Page error(int status, String reason) {
+        return page(new Refusal(status, reason), CONTENT_TYPE);
+    }
+
+    private static Page page(Refusal refusal, String type) {
+        String body = Json.text(new Failure(refusal.code(), String.valueOf(refusal.getMessage())));
+        return new Page(refusal.status(), type, body, null, refusal.status() == Page.UNAVAILABLE ? 1 : 0);
+    }
+
+    private record Failure(int error_code, String message) {}
+}

@@ -1,0 +1,48 @@
+package io.splashdam.registry;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.SchemaRegistryFactory;
+import io.splashdam.broker.access.HttpGuard;
+import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.console.ConsolePort;
+import java.io.IOException;
+import java.util.List;
+
+/** Provides the schema registry to brokers. The log is read when the first request arrives. */
+public final class Registries implements SchemaRegistryFactory {
+    /** With its last attempt, a request stays below the ten seconds after which some clients give up. */
+    private static final long LOG_TIMEOUT_MS = 6_000;
+
+    private static final long LOG_BACKOFF_MS = 20;
+
+    @Override
+    public ConsoleFactory.Server open(Broker broker, Endpoint address) throws IOException {
+        var catalog = new Catalog(broker.budgets().schemas());
+        var replica =
+                new Replica(new TopicLog(broker.client()), catalog, broker.clock(), LOG_TIMEOUT_MS, LOG_BACKOFF_MS);
+        HttpGuard guard = HttpGuard.of(broker.config()).withHosts(List.of(address.host()));
+        var port = new Port(broker, guard, new Routes(replica));
+        return new Running(
+                ConsolePort.serve(ConsolePort.address(address), ConsoleConfig.OF_APPLICATIONS, port), replica);
+    }
+
+    private record Running(ConsoleFactory.Server server, Replica replica) implements ConsoleFactory.Server {
+        @Override
+        public String host() {
+            return server.host();
+        }
+
+        @Override
+        public int port() {
+            return server.port();
+        }
+
+        @Override
+        public void close() {
+            replica.close();
+            server.close();
+        }
+    }
+}

@@ -1,0 +1,16 @@
+/**
+ * A schema registry with Confluent's REST API, in the process of a broker (ADR 115).
+ *
+ * <pre>
+ *   HTTP ─► Port ─► Routes ─► Replica ─ decides with ─► Registration, Deletion, Configuration
+ *           login    ACLs      │    ▲                        │ read
+ *                       append ▼    │ replay ───────────► Catalog
+ *                      SchemaLog (the topic __schemas)
+ * </pre>
+ *
+ * <p>It has no threads of its own. Requests run on the threads of the HTTP server, and use the catalog one at a time.
+ */
+@NullMarked
+package io.splashdam.registry;
+
+import org.jspecify.annotations.NullMarked;
