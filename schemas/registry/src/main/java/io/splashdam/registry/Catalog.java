@@ -24,7 +24,7 @@ final class Catalog {
     private static final int ID_BYTES = 200;
     private static final int SCHEMA_BYTES = 200;
     private static final int REFERENCE_BYTES = 120;
-    private static final int SUBJECT_BYTES = 250;
+    private static final int SUBJECT_BYTES = 350;
 
     private final Budget.Ledger memory;
     private final NavigableMap<String, NavigableMap<Integer, Version>> subjects = new TreeMap<>();

@@ -3,6 +3,7 @@ package io.splashdam.registry;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.SchemaRegistryFactory;
 import io.splashdam.broker.access.HttpGuard;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.console.ConsoleFactory;
@@ -10,7 +11,7 @@ import io.splashdam.broker.console.ConsolePort;
 import java.io.IOException;
 import java.util.List;
 
-/** Provides the schema registry to brokers. The log is read when the first request arrives. */
+/** Provides the schema registry to brokers. */
 public final class Registries implements SchemaRegistryFactory {
     /** With its last attempt, a request stays below the ten seconds after which some clients give up. */
     private static final long LOG_TIMEOUT_MS = 6_000;
@@ -24,8 +25,22 @@ public final class Registries implements SchemaRegistryFactory {
                 new Replica(new TopicLog(broker.client()), catalog, broker.clock(), LOG_TIMEOUT_MS, LOG_BACKOFF_MS);
         HttpGuard guard = HttpGuard.of(broker.config()).withHosts(List.of(address.host()));
         var port = new Port(broker, guard, new Routes(replica));
-        return new Running(
-                ConsolePort.serve(ConsolePort.address(address), ConsoleConfig.OF_APPLICATIONS, port), replica);
+        var server = ConsolePort.serve(ConsolePort.address(address), ConsoleConfig.OF_APPLICATIONS, port);
+        if (broker.image().topic(ClusterImage.SCHEMAS_TOPIC) != null) {
+            var loader = new Thread(() -> load(replica), "splashdam-schemas-load");
+            loader.setDaemon(true);
+            loader.start();
+        }
+        return new Running(server, replica);
+    }
+
+    /** Reads the log while the broker completes its start, so that the first request need not wait for that. */
+    private static void load(Replica replica) {
+        try {
+            var unused = replica.read(Catalog::revision);
+        } catch (Refusal e) {
+            // Each request tries again, and reports the reason.
+        }
     }
 
     private record Running(ConsoleFactory.Server server, Replica replica) implements ConsoleFactory.Server {

@@ -8,7 +8,8 @@
  *                      SchemaLog (the topic __schemas)
  * </pre>
  *
- * <p>It has no threads of its own. Requests run on the threads of the HTTP server, and use the catalog one at a time.
+ * <p>Requests run on the threads of the HTTP server, and use the catalog one at a time. Other threads only live while the
+ * log is created, or read at the start.
  */
 @NullMarked
 package io.splashdam.registry;
