@@ -73,7 +73,7 @@ class WritersSimulationTest {
     }
 
     private void disturb() throws IOException {
-        if (isFault() || isFault()) {
+        if (random.nextInt(100) < 2 * faultPercent) {
             runRequest();
         }
         if (!delayed.isEmpty() && isFault()) {
