@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.SerdeOutage;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
@@ -207,6 +208,9 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
                 row.key().get();
                 row.value().get();
             } catch (UnreadableRecord e) {
+                if (SerdeOutage.in(e) != null) {
+                    throw new OperatorFailure(name, null, e);
+                }
                 // A user has edited the value, or changed its class. Stopping would block all later starts.
                 fail(name, withFirstOrigin(row), e.failure());
                 continue;

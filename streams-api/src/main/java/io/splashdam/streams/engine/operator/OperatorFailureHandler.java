@@ -27,7 +27,7 @@ public interface OperatorFailureHandler {
 
     /**
      * Returns true if the exception is caused by the topology or a store, and not by the record. Examples are an object
-     * that its serde cannot write, a function that expects another type, or a failed store. Such an exception always
+     * that its serde cannot write, a function that expects another type, a failed store, or a {@link SerdeOutage}. Such an exception always
      * stops the application.
      */
     static boolean isFatal(Exception cause) {
@@ -35,7 +35,8 @@ public interface OperatorFailureHandler {
                 || cause instanceof SerdeMismatch
                 || cause instanceof UnreadableRecord
                 || cause instanceof UnreadableState
-                || cause instanceof StateException;
+                || cause instanceof StateException
+                || SerdeOutage.in(cause) != null;
     }
 
     /** Passes an operator's exception to the handler, or stops the application if there is none. */

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.SerdeOutage;
 import io.splashdam.streams.engine.serde.UnreadableState;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.StreamsException;
@@ -40,6 +41,14 @@ public final class ProcessingFailure extends StreamsException {
         Throwable cause = failure.getCause();
         if (cause instanceof LogAccessFailure || cause instanceof CommitFailure) {
             return (RuntimeException) cause;
+        }
+        Throwable outage = SerdeOutage.in(cause);
+        if (outage != null) {
+            return new ProcessingFailure(
+                    failure.operator(),
+                    "A serde of operator " + topology.nodeLabel(failure.operator()) + " cannot work now (" + outage
+                            + "). No record has been skipped; start the application again when the cause is gone",
+                    cause);
         }
         if (cause instanceof UnreadableState) {
             return new ProcessingFailure(failure.operator(), String.valueOf(cause.getMessage()), cause);

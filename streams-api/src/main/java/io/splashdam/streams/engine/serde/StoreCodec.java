@@ -4,6 +4,8 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.metrics.SerdeMeter;
 import java.util.Arrays;
 import java.util.function.Supplier;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serde;
@@ -33,6 +35,9 @@ record StoreCodec<T>(Serde<T> serde, String topic, Supplier<Headers> current) im
                     ? serializer.serialize(topic, value)
                     : serializer.serialize(topic, orCurrent(headers), value);
             TopicCodec.write(bytes, this, into);
+        } catch (RetriableException e) {
+            // A function that writes to the store could have thrown the same exception.
+            throw new SerializationException(name() + " cannot write an entry now: " + e.getMessage(), e);
         } finally {
             meter.exit();
         }

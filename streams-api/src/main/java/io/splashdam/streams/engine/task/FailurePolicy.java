@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.OperatorFailureHandler;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.SerdeOutage;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.processor.TransformerContext;
@@ -100,6 +101,9 @@ final class FailurePolicy implements OperatorFailureHandler {
      * @throws OperatorFailure if the application is to stop
      */
     void handleUnreadable(OperatorContext node, Row in, Exception cause) {
+        if (SerdeOutage.in(cause) != null) {
+            throw new OperatorFailure(node.name(), in.origin(), cause);
+        }
         Exception reason = cause instanceof UnreadableRecord unreadable ? unreadable.failure() : cause;
         String source = node.name();
         ErrorHandlerContext context = describe(source, in, TransformerContext.at(node, in));
@@ -168,7 +172,7 @@ final class FailurePolicy implements OperatorFailureHandler {
      * @throws OperatorFailure if the application is to stop
      */
     void handleUnserializable(String sink, String topic, Row in, Exception cause, SerializationExceptionOrigin origin) {
-        if (OperatorFailureHandler.isFatal(cause)) {
+        if (OperatorFailureHandler.isFatal(cause) || SerdeOutage.ofSerde(cause) != null) {
             throw new OperatorFailure(sink, in.origin(), cause);
         }
         ProducerRecord<Object, Object> record = new ProducerRecord<>(

@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowPartitioner;
+import io.splashdam.streams.engine.operator.SerdeOutage;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.time.EventClock;
@@ -194,6 +195,9 @@ final class TopicSink implements Operator {
                     return;
                 }
             } catch (RuntimeException e) {
+                if (SerdeOutage.ofSerde(e) != null) {
+                    throw e;
+                }
                 // These values need no serde, so the default one may be for another type.
                 unreadValues = null;
             }

@@ -8,6 +8,8 @@ import io.splashdam.streams.state.StateSerdes;
 import io.splashdam.streams.state.ValueAndTimestamp;
 import java.util.Objects;
 import java.util.function.Function;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +97,7 @@ public final class StoreEntries<K, V> {
     }
 
     Bytes rawKey(K key) {
-        return Bytes.wrap(serdes().rawKey(Objects.requireNonNull(key, "key cannot be null")));
+        return Bytes.wrap(write(serdes()::rawKey, Objects.requireNonNull(key, "key cannot be null")));
     }
 
     /** Serializes the end of a range, which may be null. */
@@ -116,13 +118,23 @@ public final class StoreEntries<K, V> {
         }
     }
 
+    private <T> byte[] write(Function<T, byte[]> serializer, T object) {
+        try {
+            return serializer.apply(object);
+        } catch (RetriableException e) {
+            // A function that writes to the store could have thrown the same exception.
+            throw new SerializationException(
+                    "Store " + store.name() + " cannot write an entry now: " + e.getMessage(), e);
+        }
+    }
+
     Windowed<K> windowed(Windowed<Bytes> raw) {
         return new Windowed<>(key(raw.key()), raw.window());
     }
 
     byte @Nullable [] rawValue(@Nullable V value) {
         Object plain = showsTimestamps ? ValueAndTimestamp.getValueOrNull((ValueAndTimestamp<?>) value) : value;
-        byte[] raw = plain == null ? null : serdes().rawValue(plain);
+        byte[] raw = plain == null ? null : write(serdes()::rawValue, plain);
         return storesTimestamps ? StoredValues.withTimestamp(timestampMs(value), raw) : raw;
     }
 
