@@ -1,0 +1,27 @@
+package io.splashdam.schemas.client;
+
+import io.splashdam.schemas.format.ParsedSchema;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts keys and values of any format to JSON and back. A {@link org.apache.kafka.common.errors.SerializationException}
+ * is the fault of the record, and a {@link RegistryUnavailableException} is not.
+ */
+public record RecordJson(RegistryClient registry) {
+    /** Returns one line of JSON for bytes in the {@link WireFormat}. */
+    public String toJson(byte[] bytes) {
+        return registry.schema(WireFormat.id(bytes)).toJson(WireFormat.payload(bytes));
+    }
+
+    /**
+     * Returns a function that writes JSON with the schema that is now the latest of a subject.
+     *
+     * @param message the name of a Protobuf message, or null for the first one
+     */
+    public Function<String, byte[]> fromJson(String subject, @Nullable String message) {
+        int id = registry.version(subject, "latest").id();
+        ParsedSchema schema = registry.schema(id);
+        return json -> WireFormat.of(id, schema.fromJson(json, message));
+    }
+}

@@ -1,0 +1,142 @@
+package io.splashdam.schemas.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.splashdam.schemas.client.SchemaVersion.Reference;
+import io.splashdam.schemas.format.InvalidSchemaException;
+import io.splashdam.schemas.format.ParsedSchema;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and registers schemas. Each method throws {@link RegistryRefusal} for a final error, and {@link
+ * RegistryUnavailableException} if the registry is still away after the retries. The client need not be closed.
+ */
+public final class RegistryClient implements Registry {
+    /** The setting with the URLs of the registry, separated by commas. */
+    public static final String URL = "schema.registry.url";
+
+    /** The setting for how long a request is repeated. */
+    public static final String TIMEOUT = "schema.registry.timeout.ms";
+
+    private final RegistryHttp http;
+    private final BoundedCache<Integer, ParsedSchema> schemas = new BoundedCache<>();
+
+    /**
+     * Creates a client without sending a request. docs/schemas.md lists the settings.
+     *
+     * @param isRetried returns false to give up before the timeout
+     * @throws org.apache.kafka.common.config.ConfigException if a setting is invalid
+     */
+    public RegistryClient(Map<String, ?> settings, Predicate<RegistryUnavailableException> isRetried) {
+        this.http = new RegistryHttp(settings, isRetried);
+    }
+
+    /** Returns a subject as a segment of a path, with the slash before it. */
+    public static String segment(String subject) {
+        return "/" + URLEncoder.encode(subject, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Sends any request of the API, which must be safe to repeat. The body is converted by Jackson. */
+    public JsonNode send(String method, String path, @Nullable Object body) {
+        return http.send(method, path, body);
+    }
+
+    /** Sends a request like {@link #send}, but returns a missing node for what the registry does not know. */
+    public JsonNode find(String method, String path, @Nullable Object body) {
+        try {
+            return send(method, path, body);
+        } catch (RegistryRefusal e) {
+            if (e.status() != 404) {
+                throw e;
+            }
+            return MissingNode.getInstance();
+        }
+    }
+
+    @Override
+    public ParsedSchema schema(int id) {
+        return schemas.get(id, any -> parse(SchemaVersion.of(send("GET", "/schemas/ids/" + id, null))));
+    }
+
+    /** Returns a version of a subject by its number, also after a soft deletion, or the {@code latest} one. */
+    public SchemaVersion version(String subject, String version) {
+        String query = version.equals("latest") ? "" : "?deleted=true";
+        return SchemaVersion.of(
+                send("GET", "/subjects" + segment(subject) + "/versions" + segment(version) + query, null));
+    }
+
+    private ParsedSchema parse(SchemaVersion schema) {
+        try {
+            return parse(schema, reference -> version(reference.subject(), String.valueOf(reference.version())));
+        } catch (InvalidSchemaException e) {
+            throw new RegistryRefusal(422, "A schema of the registry cannot be read: " + e.getMessage());
+        }
+    }
+
+    /** Parses a schema whose references a function resolves. */
+    public static ParsedSchema parse(SchemaVersion schema, Function<Reference, SchemaVersion> resolve) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        addReferences(schema, resolve, new HashSet<>(), texts);
+        return schema.type().parse(schema.text(), texts);
+    }
+
+    private static void addReferences(
+            SchemaVersion schema,
+            Function<Reference, SchemaVersion> resolve,
+            Set<String> seen,
+            Map<String, String> texts) {
+        for (Reference reference : schema.references()) {
+            if (seen.add(reference.name())) {
+                SchemaVersion imported = resolve.apply(reference);
+                addReferences(imported, resolve, seen, texts);
+                texts.put(reference.name(), imported.text());
+            }
+        }
+    }
+
+    @Override
+    public int id(String subject, SchemaFiles schema, boolean registers) {
+        return version(subject, request(schema, registers), registers).id();
+    }
+
+    /** Returns the version of a subject that has the schema of a {@link #request}. */
+    public SchemaVersion version(String subject, Map<String, Object> request, boolean registers) {
+        // A lookup needs no permission to write, and works in the mode READONLY.
+        String path = "/subjects" + segment(subject);
+        JsonNode found = find("POST", path, request);
+        if (found.isMissingNode() && !registers) {
+            throw new RegistryRefusal(404, "Subject " + subject + " does not have this schema; register it first");
+        }
+        if (found.isMissingNode()) {
+            send("POST", path + "/versions", request);
+            found = send("POST", path, request);
+        }
+        return SchemaVersion.of(found);
+    }
+
+    /** Returns the body of a request about a schema. Each imported file is a version of the subject with its name. */
+    public Map<String, Object> request(SchemaFiles schema, boolean registersImports) {
+        Map<String, Reference> references = new HashMap<>();
+        Function<SchemaFiles.File, Map<String, Object>> request = file -> {
+            List<Reference> direct =
+                    file.imports().stream().map(references::get).toList();
+            return SchemaVersion.request(schema.type(), file.text(), direct);
+        };
+        for (SchemaFiles.File file : schema.imported()) {
+            int version =
+                    version(file.name(), request.apply(file), registersImports).version();
+            references.put(file.name(), new Reference(file.name(), file.name(), version));
+        }
+        return request.apply(schema.root());
+    }
+}

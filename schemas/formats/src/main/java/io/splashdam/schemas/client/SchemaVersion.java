@@ -1,0 +1,43 @@
+package io.splashdam.schemas.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.schemas.format.SchemaType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A schema as a registry returns it. Subject, version and id are empty or 0 if the response does not have them. */
+public record SchemaVersion(
+        String subject, int version, int id, SchemaType type, String text, List<Reference> references) {
+    /** Gives the name of an import its meaning. */
+    public record Reference(String name, String subject, int version) {}
+
+    /** Reads a response. */
+    public static SchemaVersion of(JsonNode json) {
+        List<Reference> references = new ArrayList<>();
+        for (JsonNode each : json.path("references")) {
+            references.add(new Reference(
+                    each.path("name").asText(),
+                    each.path("subject").asText(),
+                    each.path("version").asInt()));
+        }
+        String type = json.path("schemaType").asText("AVRO");
+        return new SchemaVersion(
+                json.path("subject").asText(),
+                json.path("version").asInt(),
+                json.path("id").asInt(),
+                Arrays.stream(SchemaType.values())
+                        .filter(each -> each.name().equals(type))
+                        .findFirst()
+                        .orElseThrow(() -> new RegistryRefusal(422, "The schema type " + type + " is not supported")),
+                json.path("schema").asText(),
+                List.copyOf(references));
+    }
+
+    /** Returns the body of a request that registers, looks up or checks a schema. It may be changed. */
+    public static Map<String, Object> request(SchemaType type, String text, List<Reference> references) {
+        return new LinkedHashMap<>(Map.of("schemaType", type, "schema", text, "references", references));
+    }
+}
