@@ -86,7 +86,7 @@ public final class Broker implements AutoCloseable {
     private final @Nullable Peers peers;
     private final ProducerTraffic producerTraffic = new ProducerTraffic();
     private final ClientQuotas quotas;
-    private final ConsoleFactory.@Nullable Server schemaRegistry;
+    private final SchemaRegistryFactory.@Nullable Server schemaRegistry;
     private volatile ClusterImage image;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile boolean isAbandoned;
@@ -397,7 +397,7 @@ public final class Broker implements AutoCloseable {
     }
 
     /** Returns the port of the schema registry, or null if {@code schemas.listener} is not set. */
-    public ConsoleFactory.@Nullable Server schemaRegistry() {
+    public SchemaRegistryFactory.@Nullable Server schemaRegistry() {
         return schemaRegistry;
     }
 

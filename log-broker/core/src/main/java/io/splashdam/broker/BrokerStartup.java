@@ -8,7 +8,6 @@ import io.splashdam.broker.config.AuthenticationConfig;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.Endpoint;
-import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.controller.NewUsers;
@@ -242,7 +241,7 @@ final class BrokerStartup {
     }
 
     /** Returns null if no registry is configured. Its module is then not looked for. */
-    ConsoleFactory.@Nullable Server openSchemaRegistry(Broker broker) throws IOException {
+    SchemaRegistryFactory.@Nullable Server openSchemaRegistry(Broker broker) throws IOException {
         Endpoint at = initial.schemasListener();
         if (at == null) {
             return null;

@@ -11,5 +11,11 @@ public interface SchemaRegistryFactory {
      *
      * @throws IOException if the address cannot be bound. The message is a single line with the address and a remedy.
      */
-    ConsoleFactory.Server open(Broker broker, Endpoint address) throws IOException;
+    Server open(Broker broker, Endpoint address) throws IOException;
+
+    /** Represents the open port. */
+    interface Server extends ConsoleFactory.Server {
+        /** Returns a bearer token for applications in this process, which have all permissions. Do not log it. */
+        String token();
+    }
 }

@@ -1,5 +1,7 @@
 package io.splashdam.registry;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.access.HttpGuard;
@@ -7,6 +9,7 @@ import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.HttpHandler;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,7 +17,7 @@ import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /** Admits the requests of the registry's port as the console does (ADR 108), and gives every error Confluent's form. Thread-safe. */
-record Port(Broker broker, HttpGuard guard, Routes routes) implements HttpHandler {
+record Port(Broker broker, HttpGuard guard, Routes routes, String token) implements HttpHandler {
     private static final String CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 
     @Override
@@ -41,6 +44,11 @@ record Port(Broker broker, HttpGuard guard, Routes routes) implements HttpHandle
     }
 
     private Access admit(Request request) {
+        byte[] login = String.valueOf(request.headers().apply("Authorization")).getBytes(UTF_8);
+        if (MessageDigest.isEqual(login, ("Bearer " + token).getBytes(UTF_8))) {
+            return new Access(
+                    broker.authorizer().unrestricted(new Caller("Process:embedded", request.peer(), "HTTP")), true);
+        }
         require(guard.checkSite(request.headers(), false));
         boolean isPrivate = request.isTls() || request.peer().isLoopbackAddress();
         if (!isPrivate && broker.authentication().hasTls()) {

@@ -10,6 +10,7 @@ import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.ConsolePort;
 import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
 
 /** Provides the schema registry to brokers. */
 public final class Registries implements SchemaRegistryFactory {
@@ -19,19 +20,20 @@ public final class Registries implements SchemaRegistryFactory {
     private static final long LOG_BACKOFF_MS = 20;
 
     @Override
-    public ConsoleFactory.Server open(Broker broker, Endpoint address) throws IOException {
+    public Server open(Broker broker, Endpoint address) throws IOException {
         var catalog = new Catalog(broker.budgets().schemas());
         var replica =
                 new Replica(new TopicLog(broker.client()), catalog, broker.clock(), LOG_TIMEOUT_MS, LOG_BACKOFF_MS);
         HttpGuard guard = HttpGuard.of(broker.config()).withHosts(List.of(address.host()));
-        var port = new Port(broker, guard, new Routes(replica));
+        String token = UUID.randomUUID().toString();
+        var port = new Port(broker, guard, new Routes(replica), token);
         var server = ConsolePort.serve(ConsolePort.address(address), ConsoleConfig.OF_APPLICATIONS, port);
         if (broker.image().topic(ClusterImage.SCHEMAS_TOPIC) != null) {
             var loader = new Thread(() -> load(replica), "splashdam-schemas-load");
             loader.setDaemon(true);
             loader.start();
         }
-        return new Running(server, replica);
+        return new Running(server, replica, token);
     }
 
     /** Reads the log while the broker completes its start, so that the first request need not wait for that. */
@@ -43,7 +45,7 @@ public final class Registries implements SchemaRegistryFactory {
         }
     }
 
-    private record Running(ConsoleFactory.Server server, Replica replica) implements ConsoleFactory.Server {
+    private record Running(ConsoleFactory.Server server, Replica replica, String token) implements Server {
         @Override
         public String host() {
             return server.host();

@@ -38,6 +38,11 @@ public final class Authorizer {
                 this, caller, !config.isEnabled() || config.superUsers().contains(caller.principal()));
     }
 
+    /** Returns the permissions of a program in the broker's process, to which no ACL applies. */
+    public Permissions unrestricted(Caller caller) {
+        return new Permissions(this, caller, true);
+    }
+
     AuditLog audit() {
         return audit;
     }
