@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StoreQueries;
 import io.splashdam.streams.engine.app.StoreSources;
 import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -384,8 +385,15 @@ public class KafkaStreams implements AutoCloseable {
     public <K> @Nullable KeyQueryMetadata queryMetadataForKey(
             String storeName, K key, Headers headers, Serializer<K> keySerializer) {
         return metadataForKey(storeName, count -> {
-            byte[] bytes = keySerializer.serialize(
-                    app.topology().storeTopic(app.context().settings().applicationId(), storeName), headers, key);
+            byte[] bytes = app.context()
+                    .settings()
+                    .serdes()
+                    .registry()
+                    .bindSide(keySerializer, Role.KEY)
+                    .serialize(
+                            app.topology().storeTopic(app.context().settings().applicationId(), storeName),
+                            headers,
+                            key);
             return PartitionHash.partition(bytes, 0, bytes.length, count);
         });
     }

@@ -39,8 +39,9 @@ public class TestInputTopic<K, V> {
         this.autoAdvance = autoAdvance;
         this.driver = driver;
         this.topic = topic;
-        this.keySerializer = Objects.requireNonNull(keySerializer, "keySerializer cannot be null");
-        this.valueSerializer = Objects.requireNonNull(valueSerializer, "valueSerializer cannot be null");
+        this.keySerializer = driver.bind(Objects.requireNonNull(keySerializer, "keySerializer cannot be null"), true);
+        this.valueSerializer =
+                driver.bind(Objects.requireNonNull(valueSerializer, "valueSerializer cannot be null"), false);
     }
 
     /** The time of records without one; each moves it on by what the topic was created with. */

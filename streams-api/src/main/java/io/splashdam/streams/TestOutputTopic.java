@@ -32,8 +32,10 @@ public class TestOutputTopic<K, V> {
             Deserializer<V> valueDeserializer) {
         this.driver = driver;
         this.topic = Objects.requireNonNull(topic, "topicName cannot be null");
-        this.keyDeserializer = Objects.requireNonNull(keyDeserializer, "keyDeserializer cannot be null");
-        this.valueDeserializer = Objects.requireNonNull(valueDeserializer, "valueDeserializer cannot be null");
+        this.keyDeserializer =
+                driver.bind(Objects.requireNonNull(keyDeserializer, "keyDeserializer cannot be null"), true);
+        this.valueDeserializer =
+                driver.bind(Objects.requireNonNull(valueDeserializer, "valueDeserializer cannot be null"), false);
     }
 
     /** Returns true if all records have been read. */

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.runtime.SourceBatch;
 import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.stores.StoreViews;
@@ -227,6 +228,7 @@ public class TopologyTestDriver implements Closeable {
         this.config = isOneTask ? config.withExchange(Exchange.TOPIC) : config;
         this.defaultExtractor = defaultExtractor;
         this.serdes = config.serdes();
+        serdes.registry().inMemory();
         this.nowMs = initialMs;
         RequiredSerdes.check(topology, serdes, !isOneTask);
         log.onCommitted(this::onWritten);
@@ -545,6 +547,11 @@ public class TopologyTestDriver implements Closeable {
         }
         records.endRow(record.timestampMs(), origin);
         records.setLastHeaders(record.headers());
+    }
+
+    /** Returns a serializer or deserializer of a test's topic, with the registry in memory if it needs one. */
+    <S> S bind(S side, boolean isKey) {
+        return serdes.registry().bindSide(side, isKey ? Role.OUTPUT_KEY : Role.OUTPUT_VALUE);
     }
 
     @Nullable

@@ -63,6 +63,7 @@ final class Changelogs implements AutoCloseable {
                     .forEach(record -> stores.put(text(record.key()), StoreDefinition.parse(text(record.value()))));
             stores.remove(StoreDefinitions.EXCHANGE);
             stores.remove(StoreDefinitions.OUTLINE);
+            stores.keySet().removeIf(key -> key.startsWith(StoreDefinitions.SCHEMA));
             return stores;
         }
         for (String topic : topics) {

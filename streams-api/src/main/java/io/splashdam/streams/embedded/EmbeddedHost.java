@@ -1,13 +1,18 @@
 package io.splashdam.streams.embedded;
 
+import io.splashdam.broker.SchemaRegistryFactory;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.Site;
 import io.splashdam.streams.engine.runtime.HostBroker;
+import io.splashdam.streams.engine.serde.RegistryBinding;
+import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.http.ConsoleHost;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts an embedded broker to the engine, which must not depend on its classes. */
@@ -25,6 +30,19 @@ record EmbeddedHost(Splashdam splashdam) implements HostBroker, ConsoleHost {
     @Override
     public HttpUsers readersOf(String group) {
         return splashdam.client().readersOf(group);
+    }
+
+    @Override
+    public Map<String, ?> registrySettings() {
+        SchemaRegistryFactory.Server registry = splashdam.broker().schemaRegistry();
+        return registry == null
+                ? Map.of()
+                : Map.of("schema.registry.url", splashdam.schemaRegistryUrl(), "bearer.auth.token", registry.token());
+    }
+
+    /** Returns a serde for a topic, with the broker's schema registry if the serde needs one. */
+    <T> Serde<T> bind(Serde<T> serde, Role role) {
+        return new RegistryBinding(registrySettings(), true).bind(serde, role);
     }
 
     @Override

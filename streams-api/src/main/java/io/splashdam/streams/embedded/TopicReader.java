@@ -7,6 +7,7 @@ import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.broker.record.RecordView;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -52,8 +53,9 @@ public final class TopicReader {
             Serde<K> keySerde,
             Serde<V> valueSerde,
             BiConsumer<@Nullable K, @Nullable V> action) {
-        Codec<K> keys = Codecs.forStore(keySerde, topic);
-        Codec<V> values = Codecs.forStore(valueSerde, topic);
+        EmbeddedHost host = new EmbeddedHost(splashdam);
+        Codec<K> keys = Codecs.forStore(host.bind(keySerde, Role.OUTPUT_KEY), topic);
+        Codec<V> values = Codecs.forStore(host.bind(valueSerde, Role.OUTPUT_VALUE), topic);
         BatchView view = new BatchView();
         RecordCursor cursor = RecordCursor.skippingDamage();
         for (int partition = 0; partition < splashdam.client().partitionCount(topic); partition++) {

@@ -6,6 +6,7 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.engine.task.PartitionHash;
 import java.util.List;
 import org.apache.kafka.common.header.Headers;
@@ -60,7 +61,12 @@ public final class TopicWriter<K, V> implements AutoCloseable {
      */
     public static <K, V> TopicWriter<K, V> of(
             Splashdam splashdam, String topic, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new TopicWriter<>(splashdam.client(), topic, keySerde, valueSerde);
+        EmbeddedHost host = new EmbeddedHost(splashdam);
+        return new TopicWriter<>(
+                splashdam.client(),
+                topic,
+                host.bind(keySerde, Role.OUTPUT_KEY),
+                host.bind(valueSerde, Role.OUTPUT_VALUE));
     }
 
     /**

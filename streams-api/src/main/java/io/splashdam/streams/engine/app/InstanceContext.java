@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ClientIds;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.StreamThread;
@@ -76,6 +77,8 @@ public record InstanceContext(
     /** Returns the context of an instance on a given log. It has built-in metrics only if its settings mention them. */
     public static InstanceContext on(LogClient logClient, AppSettings settings) {
         settings.logWarnings(logClient, false);
+        HostBroker host = logClient.host();
+        settings.serdes().registry().withDefaults(host == null ? Map.of() : host.registrySettings());
         ClientIds ids = ids(settings, settings.applicationId());
         boolean hasMetrics = settings.given().containsKey("metrics.recording.level")
                 || settings.given().containsKey("metric.reporters");

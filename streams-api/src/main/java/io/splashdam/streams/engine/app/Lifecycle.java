@@ -529,6 +529,7 @@ public final class Lifecycle {
     /** Returns the threads that have to be closed, or null if the application has ended. */
     private synchronized @Nullable AppThreads beginShutdown() {
         isClosed = true;
+        context.settings().serdes().registry().close();
         leaveConsoleIfClosed();
         if (state() == State.CREATED) {
             moveTo(State.NOT_RUNNING);

@@ -78,6 +78,9 @@ public final class ChangeCheck {
         StoreDefinition recorded =
                 Objects.requireNonNullElse(definitions.remove(StoreDefinitions.EXCHANGE), StoreDefinition.UNKNOWN);
         outline = Objects.requireNonNullElse(definitions.remove(StoreDefinitions.OUTLINE), StoreDefinition.UNKNOWN);
+        Map<String, StoreDefinition> schemas = new TreeMap<>(definitions);
+        schemas.keySet().removeIf(key -> !key.startsWith(StoreDefinitions.SCHEMA));
+        definitions.keySet().removeAll(schemas.keySet());
         exchange = new ExchangeCheck(topology, settings, logClient, topics, recorded, orderWith);
         expectOrder(settings, orderWith.apply(exchange.exchange()));
         declared = DeclaredState.of(topology, settings, exchange.exchange(), this::taskCount);
@@ -85,6 +88,7 @@ public final class ChangeCheck {
         stored = topics.isEmpty()
                 ? new StoredState(
                         definitions,
+                        schemas,
                         Set.of(),
                         Set.of(),
                         any -> false,
@@ -92,7 +96,7 @@ public final class ChangeCheck {
                         any -> false,
                         (store, before, now) -> false)
                 : new StateReader(logClient, applicationId)
-                        .read(topics, definitions, Comparison.storedNames(declared, names));
+                        .read(topics, definitions, schemas, Comparison.storedNames(declared, names));
         plan = StatePlan.of(
                 applicationId,
                 new Comparison(declared, stored, names),
@@ -219,7 +223,7 @@ public final class ChangeCheck {
             log.warn("Application {}: exchange={} {}", applicationId, exchange(), effect);
         }
         Map<String, StoreDefinition> changed = new LinkedHashMap<>();
-        declared.stores().forEach(store -> changed.put(names.storedName(store.name()), store.definition()));
+        declared.stores().forEach(store -> addDefinition(store, changed));
         for (StateChange change : plan.changes()) {
             if (change.outcome() == StateChange.Outcome.GIVEN_UP) {
                 log.warn(
@@ -257,6 +261,19 @@ public final class ChangeCheck {
                         + " Allow it to create, write and read this topic, or set exchange=topic");
             }
         }
+    }
+
+    /** A schema is written before the definition that refers to it. */
+    private void addDefinition(DeclaredState.Store store, Map<String, StoreDefinition> changed) {
+        String name = names.storedName(store.name());
+        StoreDefinition definition = store.definition();
+        for (StoreSchemas side : store.schemas()) {
+            definition = side.record(definition, stored.definition(name), stored.schemas());
+            if (!stored.schemas().containsKey(side.id())) {
+                changed.put(side.id(), side.entry());
+            }
+        }
+        changed.put(name, definition);
     }
 
     /** Completes a change of the exchange or of repartitionings. Called after {@link #record}, when the repartition topics exist. */

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
 import io.splashdam.streams.engine.dsl.GeneratedNames;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -86,6 +87,10 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                                 movedKeys(store),
                                 stored.definitions().values())
                 : List.of();
+        StateChange unreadable = ofSchemas(store, before, changes);
+        if (unreadable != null && (isFromInput || stored.hasData(storedName))) {
+            return unreadable;
+        }
         boolean isSame = changes.isEmpty() && !before.isGivenUp();
         boolean isPresent = store.has(StoreDefinition.CHANGELOG, StoreDefinition.OWN) ? hasChangelog : before.isKnown();
         if (isFromInput || (isSame && isPresent)) {
@@ -111,6 +116,20 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 StateChange.Outcome.NEW,
                 lacksRecords ? "would start empty, without the records that have been processed" : "",
                 store.name());
+    }
+
+    /** Returns null if the schemas fit the entries. Keys with another schema would find no entry, so that cannot be confirmed. */
+    private @Nullable StateChange ofSchemas(DeclaredState.Store store, StoreDefinition before, List<String> others) {
+        List<String> changes = new ArrayList<>(others);
+        boolean hasOtherKeys = false;
+        for (StoreSchemas side : store.schemas()) {
+            hasOtherKeys |= changes.addAll(side.change(before, stored.schemas()).toList()) && side.isOfKeys();
+        }
+        if (changes.size() == others.size()) {
+            return null;
+        }
+        StateChange change = ofChangedStore(store, before, changes);
+        return hasOtherKeys ? change(store, change.outcome(), change.problem(), "") : change;
     }
 
     private StateChange ofChangedStore(DeclaredState.Store store, StoreDefinition before, List<String> changes) {

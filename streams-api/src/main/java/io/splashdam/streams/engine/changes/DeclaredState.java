@@ -47,6 +47,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
      * @param committedWith those topics whose offsets are committed together with its changes
      * @param unordered if it has windows: the repartition topics before it that have no order, or have one only in memory
      * @param topicsOfTask the topics directly before it, by their names in the topology
+     * @param schemas of its keys and its values, as far as their serdes have one
      */
     record Store(
             String name,
@@ -56,7 +57,8 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             Set<String> committedWith,
             List<String> unordered,
             int subTopology,
-            List<String> topicsOfTask) {
+            List<String> topicsOfTask,
+            List<StoreSchemas> schemas) {
         String label() {
             return call.isEmpty() ? name : name + " of " + call;
         }
@@ -201,7 +203,16 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 committedWith,
                 unordered,
                 part.id(),
-                meaning.topicsOfTask().toList());
+                meaning.topicsOfTask().toList(),
+                schemas(topology.storeSerdes(spec.name()), settings.serdes()));
+    }
+
+    private static List<StoreSchemas> schemas(StoreSerdes serdes, DefaultSerdes defaults) {
+        return Stream.concat(
+                        StoreSchemas.of(StoreDefinition.KEYS, serdes.key() != null ? serdes.key() : defaults.key()),
+                        StoreSchemas.of(
+                                StoreDefinition.VALUES, serdes.value() != null ? serdes.value() : defaults.value()))
+                .toList();
     }
 
     private static Map<String, String> fields(StoreSpec spec, StoreSerdes serdes, DefaultSerdes defaults) {

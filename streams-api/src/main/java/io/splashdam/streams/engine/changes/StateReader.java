@@ -40,7 +40,11 @@ final class StateReader {
      * @param topics all topics of the log
      * @param declared the stored names of the topology's stores and repartition topics
      */
-    StoredState read(Set<String> topics, Map<String, StoreDefinition> definitions, Set<String> declared) {
+    StoredState read(
+            Set<String> topics,
+            Map<String, StoreDefinition> definitions,
+            Map<String, StoreDefinition> schemas,
+            Set<String> declared) {
         Set<String> changelogs = new TreeSet<>();
         Set<String> repartitions = new TreeSet<>();
         for (String topic : topics) {
@@ -58,6 +62,7 @@ final class StateReader {
         KeySamples samples = new KeySamples(logClient, topics);
         return new StoredState(
                 definitions,
+                schemas,
                 changelogs,
                 repartitions,
                 this::isWritten,

@@ -22,6 +22,9 @@ public final class StoreDefinitions {
     /** The key of the {@link Outline} of an application with {@code ordered.topics}. */
     public static final String OUTLINE = "@outline";
 
+    /** Begins the keys of the entries that contain the schemas of stores. */
+    public static final String SCHEMA = "@schema-";
+
     private StoreDefinitions() {}
 
     /** Returns the name of the topic. */

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * called for an unchanged topology.
  *
  * @param definitions the recorded definitions by stored name
+ * @param schemas the entries with the schemas of stores, by their ids
  * @param changelogs the stored names of the changelogs that exist, and that are known to belong to the application
  * @param repartitions the same for repartition topics
  * @param isWritten tests whether the changelog of a store has ever had a record
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  */
 record StoredState(
         Map<String, StoreDefinition> definitions,
+        Map<String, StoreDefinition> schemas,
         Set<String> changelogs,
         Set<String> repartitions,
         Predicate<String> isWritten,

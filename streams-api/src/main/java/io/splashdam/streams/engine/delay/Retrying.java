@@ -99,10 +99,8 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
         this.takesReplays = plan.deadLetterTopic() != null || this.store.get(HeldRecords.OWNER_KEY) != null;
         this.key = taskId.partition() + "/" + (takesReplays ? context.changelogId(store) : "");
         String letters = Objects.requireNonNullElse(plan.deadLetterTopic(), "");
-        Serde<?> keys = keySerde == null ? context.defaultKeySerde() : keySerde;
-        Serde<?> values = valueSerde == null ? context.defaultValueSerde() : valueSerde;
-        this.letterKeys = Codecs.forTopic(keys, letters);
-        this.letterValues = Codecs.forTopic(values, letters);
+        this.letterKeys = Codecs.forTopic(context.keySerde(keySerde), letters);
+        this.letterValues = Codecs.forTopic(context.valueSerde(valueSerde), letters);
         if (plan.deadLetterTopic() != null) {
             output.excludeChild(name + NODE_SUFFIX);
         }

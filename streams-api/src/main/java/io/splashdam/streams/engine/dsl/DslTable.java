@@ -315,7 +315,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         boolean wrapsDefault = keySerde == null && !Profile.isKafkaStreams();
         Function<OperatorContext, AggregateStore> held = context -> new AggregateStore(
                 kept,
-                wrapsDefault && windows != null ? windows.windowedSerde(context.defaultKeySerde()) : keySerde,
+                wrapsDefault && windows != null ? windows.windowedSerde(context.keySerde(null)) : keySerde,
                 valueSerde,
                 false);
         TableRequirements demand = new TableRequirements();

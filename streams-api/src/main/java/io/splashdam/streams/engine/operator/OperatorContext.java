@@ -142,9 +142,9 @@ public interface OperatorContext {
     /** Returns the codec for values in a store, like {@link #keyCodec}. */
     Codec<?> valueCodec(String store, @Nullable Serde<?> chosen);
 
-    /** Returns the application's default serde for keys. Throws an exception if it has none. */
-    Serde<?> defaultKeySerde();
+    /** Returns the serde to call for keys: {@code chosen}, or else the default. Throws an exception if there is neither. */
+    Serde<?> keySerde(@Nullable Serde<?> chosen);
 
-    /** Returns the application's default serde for values. Throws an exception if it has none. */
-    Serde<?> defaultValueSerde();
+    /** Returns the serde to call for values, like {@link #keySerde}. */
+    Serde<?> valueSerde(@Nullable Serde<?> chosen);
 }

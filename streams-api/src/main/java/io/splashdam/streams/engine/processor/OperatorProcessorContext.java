@@ -169,12 +169,12 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
 
     @Override
     public Serde<?> keySerde() {
-        return context.defaultKeySerde();
+        return context.keySerde(null);
     }
 
     @Override
     public Serde<?> valueSerde() {
-        return context.defaultValueSerde();
+        return context.valueSerde(null);
     }
 
     @Override

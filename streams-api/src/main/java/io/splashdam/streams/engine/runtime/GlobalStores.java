@@ -12,6 +12,7 @@ import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.stores.own.StoreEnvironment;
 import io.splashdam.streams.engine.stores.own.TaskBackends;
@@ -22,6 +23,7 @@ import io.splashdam.streams.engine.task.TaskBuilder;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.StateStoreNotAvailableException;
@@ -33,9 +35,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,7 +135,7 @@ public final class GlobalStores implements AutoCloseable {
         for (SubTopology part : topology.globals()) {
             String topic = part.sources().get(0).topics().get(0);
             int partitions = partitions(part);
-            FilledStore store = open(part, logClient.topicId(topic), nowMs);
+            FilledStore store = open(part, logClient.topicId(topic) + schemas(part), nowMs);
             byTopic.put(topic, store);
             offsets.putAll(offsets(store, topic, partitions, nowMs));
             // From now on the store is read, and must not be discarded.
@@ -151,6 +156,17 @@ public final class GlobalStores implements AutoCloseable {
      */
     public void checkTopics() {
         topology.globals().forEach(this::partitions);
+    }
+
+    /** Returns a text that changes with the schemas of a store, so that it is then filled from its topic again. */
+    private String schemas(SubTopology part) {
+        StoreSerdes chosen = topology.storeSerdes(part.stores().get(0).name());
+        return Stream.of(
+                        chosen.key() != null ? chosen.key() : serdes.key(),
+                        chosen.value() != null ? chosen.value() : serdes.value())
+                .flatMap(serde -> Stream.ofNullable(RegistrySerde.of(serde)))
+                .map(serde -> " " + UUID.nameUUIDFromBytes(serde.storedSchema().getBytes(StandardCharsets.UTF_8)))
+                .collect(Collectors.joining());
     }
 
     private int partitions(SubTopology part) {

@@ -8,6 +8,7 @@ import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.serde.ImmutableSerde;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -77,7 +78,7 @@ public final class Codecs {
             Codec<?> inner = of(declared.inner(), calling);
             // Strings and numbers are cheap to convert, and the engine recognizes their codecs.
             boolean isNeeded = inner.whyConverted() != null && !inner.hasImmutableObjects();
-            return isNeeded ? new DeclaredCodec<>(inner, null) : inner;
+            return isNeeded ? new DeclaredCodec<>(inner, value -> true, null) : inner;
         }
         if (serde instanceof CodecSerde<?> codec) {
             return codec;
@@ -98,6 +99,11 @@ public final class Codecs {
             var reader = (SessionWindowedDeserializer<Object>) deserializer;
             Serde<?> inner = sides(writer == null ? null : writer.inner(), reader == null ? null : reader.inner());
             return new WindowedCodec<>(of(inner, calling), WindowedCodec.SESSIONS);
+        }
+        RegistrySerde registered = RegistrySerde.ofSide(serde);
+        Predicate<Object> preserved = registered == null ? null : registered.preservedValues();
+        if (preserved != null) {
+            return new DeclaredCodec<>(calling.apply(serde), preserved, null);
         }
         Codec<?> writing = replacement(serializer != null ? serializer : deserializer);
         Codec<?> reading = replacement(deserializer != null ? deserializer : serializer);
@@ -155,6 +161,10 @@ public final class Codecs {
         }
         if (!(codec instanceof StoreCodec<?> calling)) {
             return codec.name();
+        }
+        RegistrySerde registered = RegistrySerde.of(calling);
+        if (registered != null) {
+            return registered.formatName();
         }
         // The names of lambdas, proxies and anonymous classes depend on the run or on the compiler.
         return Stream.of(calling.serde().deserializer(), calling.serde())

@@ -24,7 +24,7 @@ public final class DeclarationCheck {
 
     /** Returns a codec that is checked, if this one has a declaration. */
     public Codec<?> of(Codec<?> codec) {
-        return codec instanceof DeclaredCodec<?> declared ? new DeclaredCodec<>(declared.format(), this) : codec;
+        return codec instanceof DeclaredCodec<?> declared ? declared.checkedBy(this) : codec;
     }
 
     /** Checks a value that a codec has converted, and whether earlier values have changed. Replaces its headers. */

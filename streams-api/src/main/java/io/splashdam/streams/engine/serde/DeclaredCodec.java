@@ -2,18 +2,28 @@ package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.serde.ImmutableSerde;
+import java.util.function.Predicate;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
-/** The codec of an {@link ImmutableSerde}. It either lets the engine keep its objects, or checks that it could. */
+/**
+ * The codec of an {@link ImmutableSerde}, or of a {@link RegistrySerde} with immutable values. It either lets the engine
+ * keep its objects, or checks that it could.
+ */
 final class DeclaredCodec<T> implements Codec<T> {
     private final Codec<T> inner;
+    private final Predicate<Object> isPreserved;
     private final @Nullable DeclarationCheck check;
     private @Nullable Headers currentHeaders;
 
-    DeclaredCodec(Codec<T> inner, @Nullable DeclarationCheck check) {
+    DeclaredCodec(Codec<T> inner, Predicate<Object> isPreserved, @Nullable DeclarationCheck check) {
+        this.isPreserved = isPreserved;
         this.inner = inner;
         this.check = check;
+    }
+
+    DeclaredCodec<T> checkedBy(DeclarationCheck driver) {
+        return new DeclaredCodec<>(inner, isPreserved, driver);
     }
 
     @Override
@@ -23,7 +33,7 @@ final class DeclaredCodec<T> implements Codec<T> {
 
     @Override
     public boolean canKeep(Object value) {
-        return check == null;
+        return check == null && isPreserved.test(value);
     }
 
     @Override
@@ -60,7 +70,7 @@ final class DeclaredCodec<T> implements Codec<T> {
     }
 
     private void check(@Nullable T value) {
-        if (check != null && value != null) {
+        if (check != null && value != null && isPreserved.test(value)) {
             check.check(inner, value);
             inner.setHeaders(currentHeaders);
         }

@@ -4,6 +4,7 @@ import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.dsl.ConfiguredExtractor;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
+import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.ProcessingExceptionHandler;
@@ -81,8 +82,10 @@ final class PlugIns {
             return (Serde<?>) chosen;
         }
         Serde<?> serde = configuredSerde(key);
-        // The engine replaces standard serdes, so that their instances do not matter.
-        return Codecs.forTopic(serde, "").usesHeaders() ? new ConfiguredSerde<>(() -> configuredSerde(key)) : serde;
+        // The engine replaces standard serdes and those of splashdam-schemas, so that their instances do not matter.
+        return Codecs.forTopic(serde, "").usesHeaders() && !RegistrySerde.isOne(serde)
+                ? new ConfiguredSerde<>(() -> configuredSerde(key))
+                : serde;
     }
 
     // The topology determines the type.

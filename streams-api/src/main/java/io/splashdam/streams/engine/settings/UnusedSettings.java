@@ -35,6 +35,11 @@ final class UnusedSettings {
     private static final Pattern OF_SOURCES =
             Pattern.compile("((main\\.)?consumer\\.)?(auto\\.offset\\.reset|metadata\\.max\\.age\\.ms)");
 
+    /** The settings of the serdes of a schema registry. */
+    private static final Pattern OF_REGISTRY = Pattern.compile(
+            "(schema\\.registry|basic\\.auth|bearer\\.auth)\\..*"
+                    + "|auto\\.register\\.schemas|(key|value)\\.subject\\.name\\.strategy|(specific\\.(avro|protobuf)|json)\\.(key|value)\\.type");
+
     private static final Pattern OF_ASSIGNORS = Pattern.compile("rack\\.aware\\.assignment\\.(strategy|.*_cost)");
 
     private final AppSettings settings;
@@ -123,7 +128,9 @@ final class UnusedSettings {
         if (definition != null) {
             return definition.scope();
         }
-        if (name.startsWith(CUSTOM_PREFIX) || name.startsWith("config.providers.")) {
+        if (name.startsWith(CUSTOM_PREFIX)
+                || name.startsWith("config.providers.")
+                || OF_REGISTRY.matcher(name).matches()) {
             return Scope.TOPOLOGY;
         }
         if (name.startsWith(StreamsConfig.TOPIC_PREFIX)

@@ -2,6 +2,9 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
 import io.splashdam.streams.engine.serde.InheritedSerde;
+import io.splashdam.streams.engine.serde.RegistryBinding;
+import io.splashdam.streams.engine.serde.RegistryBinding.Role;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.Map;
 import org.apache.kafka.common.serialization.Serde;
@@ -13,12 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param key used where the topology has no key serde; null if there is no default
  * @param value used where the topology has no value serde; null if there is no default
  * @param appConfigs the settings of the application, which processors can read
+ * @param registry gives the serdes of {@code splashdam-schemas} the registry of the application
  */
 public record DefaultSerdes(
-        @Nullable Serde<?> key, @Nullable Serde<?> value, Map<String, Object> appConfigs) {
+        @Nullable Serde<?> key, @Nullable Serde<?> value, Map<String, Object> appConfigs, RegistryBinding registry) {
     /** Copies the settings, so that they cannot be changed. */
     public DefaultSerdes {
         appConfigs = Map.copyOf(appConfigs);
+    }
+
+    /** Creates default serdes whose registry is that of the settings. */
+    public DefaultSerdes(@Nullable Serde<?> key, @Nullable Serde<?> value, Map<String, Object> appConfigs) {
+        this(key, value, appConfigs, new RegistryBinding(appConfigs, !Profile.isKafkaStreams()));
     }
 
     /** Creates default serdes without application settings. */
@@ -31,7 +40,7 @@ public record DefaultSerdes(
      * names {@code node} if there is neither.
      */
     public Serde<?> key(String node, @Nullable Serde<?> chosen) {
-        return present("key", node, chosen != null ? chosen : ConfiguredSerde.newInstanceOf(key));
+        return registry.bind(present("key", node, chosen, key), Role.KEY);
     }
 
     /**
@@ -39,20 +48,25 @@ public record DefaultSerdes(
      * names {@code node} if there is neither.
      */
     public Serde<?> value(String node, @Nullable Serde<?> chosen) {
-        return present("value", node, chosen != null ? chosen : ConfiguredSerde.newInstanceOf(value));
+        return registry.bind(present("value", node, chosen, value), Role.VALUE);
     }
 
     /** Returns the key serde of an output topic, for which a default precedes an {@link InheritedSerde}. */
     Serde<?> outputKey(String node, @Nullable Serde<?> chosen) {
-        return key(node, chosen instanceof InheritedSerde && key != null ? null : chosen);
+        return registry.bind(
+                present("key", node, chosen instanceof InheritedSerde && key != null ? null : chosen, key),
+                Role.OUTPUT_KEY);
     }
 
     /** Returns the value serde of an output topic, for which a default precedes an {@link InheritedSerde}. */
     Serde<?> outputValue(String node, @Nullable Serde<?> chosen) {
-        return value(node, chosen instanceof InheritedSerde && value != null ? null : chosen);
+        return registry.bind(
+                present("value", node, chosen instanceof InheritedSerde && value != null ? null : chosen, value),
+                Role.OUTPUT_VALUE);
     }
 
-    private static Serde<?> present(String what, String node, @Nullable Serde<?> serde) {
+    private static Serde<?> present(String what, String node, @Nullable Serde<?> chosen, @Nullable Serde<?> byDefault) {
+        Serde<?> serde = chosen != null ? chosen : ConfiguredSerde.newInstanceOf(byDefault);
         if (serde == null) {
             throw new TopologyException(node + " has no " + what + " serde; name one with Consumed, Grouped,"
                     + " Materialized or Produced, or set default." + what + ".serde");

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -9,6 +10,7 @@ import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
+import io.splashdam.streams.errors.TopologyException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,9 +37,14 @@ public final class RequiredSerdes {
                 if (CallStore.hasName(store.name())) {
                     continue;
                 }
-                serdes.key(
+                RegistrySerde keys = RegistrySerde.of(serdes.key(
                         "store " + topology.storeLabel(store.name()),
-                        topology.storeSerdes(store.name()).key());
+                        topology.storeSerdes(store.name()).key()));
+                if (keys != null && keys.storedSchema().isEmpty()) {
+                    throw new TopologyException(
+                            "store " + topology.storeLabel(store.name()) + " has keys without a fixed"
+                                    + " schema, so a new schema of their producer would hide its entries; pass a class or a schema to SchemaSerdes");
+                }
                 serdes.value(
                         "store " + topology.storeLabel(store.name()),
                         topology.storeSerdes(store.name()).value());

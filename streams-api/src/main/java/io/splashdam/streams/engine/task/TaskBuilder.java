@@ -642,9 +642,7 @@ public final class TaskBuilder {
         @Override
         public Codec<?> keyCodec(String store, @Nullable Serde<?> chosen) {
             return Codecs.reporting(
-                    Codecs.forStore(
-                            environment.serdes().key(RequiredSerdes.user(topology, node.name()), chosen),
-                            topology.storeTopic(applicationId(), store)),
+                    Codecs.forStore(keySerde(chosen), topology.storeTopic(applicationId(), store)),
                     topology.storeLabel(store));
         }
 
@@ -652,20 +650,20 @@ public final class TaskBuilder {
         public Codec<?> valueCodec(String store, @Nullable Serde<?> chosen) {
             return Codecs.reporting(
                     checked(Codecs.forStoreValues(
-                            environment.serdes().value(RequiredSerdes.user(topology, node.name()), chosen),
+                            valueSerde(chosen),
                             topology.storeTopic(applicationId(), store),
                             topology.hasHeaders(store))),
                     topology.storeLabel(store));
         }
 
         @Override
-        public Serde<?> defaultKeySerde() {
-            return environment.serdes().key(RequiredSerdes.user(topology, node.name()), null);
+        public Serde<?> keySerde(@Nullable Serde<?> chosen) {
+            return environment.serdes().key(RequiredSerdes.user(topology, node.name()), chosen);
         }
 
         @Override
-        public Serde<?> defaultValueSerde() {
-            return environment.serdes().value(RequiredSerdes.user(topology, node.name()), null);
+        public Serde<?> valueSerde(@Nullable Serde<?> chosen) {
+            return environment.serdes().value(RequiredSerdes.user(topology, node.name()), chosen);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.operator.WaitingRecords.Place;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
+import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.engine.time.CallStages;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.time.TaskClock;
@@ -141,20 +142,22 @@ final class WaitingPlaces {
     private WaitingFormat format(String parent, TopologyNode node, @Nullable Serde<?> keys, @Nullable Serde<?> values) {
 
         String topic = topology.changelogTopic(environment.applicationId(), node.name());
-        Codec<?> defaultKeys = codec(defaultKeySerde, null, topic);
-        Codec<?> defaultValues = codec(defaultValueSerde, null, topic);
+        Codec<?> defaultKeys = codec(defaultKeySerde, Role.KEY, null, topic);
+        Codec<?> defaultValues = codec(defaultValueSerde, Role.VALUE, null, topic);
         SourceNode source = part.sources().stream()
                 .filter(each -> each.name().equals(parent))
                 .findFirst()
                 .orElse(null);
-        Codec<?> sourceKeys = source == null ? null : codec(source.keySerde(), defaultKeys, topic);
-        Codec<?> sourceValues = source == null ? null : codec(source.valueSerde(), defaultValues, topic);
+        Codec<?> sourceKeys = source == null ? null : codec(source.keySerde(), Role.KEY, defaultKeys, topic);
+        Codec<?> sourceValues = source == null ? null : codec(source.valueSerde(), Role.VALUE, defaultValues, topic);
         return new WaitingFormat(
-                new WaitingFormat.Side(codec(keys, sourceKeys, topic), defaultKeys),
-                new WaitingFormat.Side(codec(values, sourceValues, topic), defaultValues));
+                new WaitingFormat.Side(codec(keys, Role.KEY, sourceKeys, topic), defaultKeys),
+                new WaitingFormat.Side(codec(values, Role.VALUE, sourceValues, topic), defaultValues));
     }
 
-    private static @Nullable Codec<?> codec(@Nullable Serde<?> serde, @Nullable Codec<?> otherwise, String topic) {
-        return serde == null ? otherwise : Codecs.forStore(serde, topic);
+    private @Nullable Codec<?> codec(@Nullable Serde<?> serde, Role role, @Nullable Codec<?> otherwise, String topic) {
+        return serde == null
+                ? otherwise
+                : Codecs.forStore(environment.serdes().registry().bind(serde, role), topic);
     }
 }

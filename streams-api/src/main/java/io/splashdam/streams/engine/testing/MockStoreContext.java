@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.testing;
 
 import io.splashdam.streams.StreamsMetrics;
+import io.splashdam.streams.engine.serde.RegistryBinding;
+import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.engine.stores.typed.ChangelogContext;
 import io.splashdam.streams.processor.CommitCallback;
 import io.splashdam.streams.processor.StateRestoreCallback;
@@ -69,6 +71,20 @@ record MockStoreContext(MockTask task) implements ChangelogContext {
     public void register(
             StateStore store, StateRestoreCallback stateRestoreCallback, @Nullable CommitCallback commitCallback) {
         task.addStateStore(store);
+    }
+
+    @Override
+    public Serde<?> keySerde(@Nullable Serde<?> chosen) {
+        return inMemory(chosen != null ? chosen : keySerde(), Role.KEY);
+    }
+
+    @Override
+    public Serde<?> valueSerde(@Nullable Serde<?> chosen) {
+        return inMemory(chosen != null ? chosen : valueSerde(), Role.VALUE);
+    }
+
+    private static Serde<?> inMemory(Serde<?> serde, Role role) {
+        return new RegistryBinding(Map.of(), true).inMemory().bind(serde, role);
     }
 
     @Override

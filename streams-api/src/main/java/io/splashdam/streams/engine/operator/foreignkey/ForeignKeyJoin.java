@@ -28,21 +28,19 @@ public record ForeignKeyJoin(
         boolean isLeft) {
 
     Codec<?> leftKeyCodec(OperatorContext context) {
-        return codec(context, keySerde != null ? keySerde : context.defaultKeySerde(), subscriptionTopic + "-pk");
+        return codec(context, context.keySerde(keySerde), subscriptionTopic + "-pk");
     }
 
     Codec<?> leftValueCodec(OperatorContext context) {
-        return codec(context, valueSerde != null ? valueSerde : context.defaultValueSerde(), subscriptionTopic + "-vh");
+        return codec(context, context.valueSerde(valueSerde), subscriptionTopic + "-vh");
     }
 
     Codec<?> foreignKeyCodec(OperatorContext context) {
-        Serde<?> serde = foreignKeySerde != null ? foreignKeySerde : context.defaultKeySerde();
-        return codec(context, serde, subscriptionTopic + "-fk");
+        return codec(context, context.keySerde(foreignKeySerde), subscriptionTopic + "-fk");
     }
 
     Codec<?> foreignValueCodec(OperatorContext context) {
-        return codec(
-                context, foreignValueSerde != null ? foreignValueSerde : context.defaultValueSerde(), responseTopic);
+        return codec(context, context.valueSerde(foreignValueSerde), responseTopic);
     }
 
     /**

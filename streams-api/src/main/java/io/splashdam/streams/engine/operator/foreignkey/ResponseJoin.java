@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.RegistrySerde;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,10 @@ public final class ResponseJoin implements Operator {
     private final Codec<?> foreignValueSerde;
     private final ForeignKeyJoin join;
     private final SubscriptionRetries retries;
+
+    /** A new schema changes the hash of a row that has not changed, so no other response may follow an outdated one. */
+    private final boolean mayHaveEvolved;
+
     private final ByteSink bytes = new ByteSink(256);
 
     private ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
@@ -38,6 +43,7 @@ public final class ResponseJoin implements Operator {
         this.valueSerde = join.leftValueCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
         this.join = join;
+        this.mayHaveEvolved = RegistrySerde.of(valueSerde) != null;
         this.retries = SubscriptionRetries.of(context, join);
     }
 
@@ -61,20 +67,29 @@ public final class ResponseJoin implements Operator {
             retries.onOutdatedResponse(in);
             if (!join.isLeft() && response.foreignValue() == null) {
                 retryOrDelete(in, found);
+            } else if (mayHaveEvolved) {
+                retry(in, found);
             }
         }
     }
 
     private void retryOrDelete(Row in, TableView.Found left) {
+        if (!retry(in, left)) {
+            output.forward(in.withValue(null));
+        }
+    }
+
+    /** Returns false if the current row has no subscription. */
+    private boolean retry(Row in, TableView.Found left) {
         Object value = left.value().get();
         Object foreignKey =
                 value == null ? null : join.extractor().apply(in.key().get(), value);
-        if (foreignKey == null) {
-            output.forward(in.withValue(null));
-        } else {
+        boolean hasSubscription = foreignKey != null || (value != null && join.isLeft());
+        if (hasSubscription) {
             long timestampMs = Math.max(in.timestampMs(), left.timestampMs());
             retries.retry(in.with(in.key(), left.value()).withTimestamp(timestampMs), foreignKey);
         }
+        return hasSubscription;
     }
 
     @Override

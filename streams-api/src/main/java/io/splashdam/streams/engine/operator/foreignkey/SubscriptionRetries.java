@@ -9,12 +9,13 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Repeats the subscription of a left row after an outdated response, at most once until the row changes. A value whose
  * bytes differ with each lookup would otherwise be asked for without end.
  *
- * <p>Shared by the {@link SubscriptionSender} and the {@link ResponseJoin} of an inner join. Owned by their task's thread.
+ * <p>Shared by the {@link SubscriptionSender} and the {@link ResponseJoin} of a join. Owned by their task's thread.
  */
 final class SubscriptionRetries {
     /**
@@ -32,7 +33,7 @@ final class SubscriptionRetries {
     /** The keys that have had only outdated responses since their retry, the oldest first. */
     private final Set<ByteBuffer> unresolved = new LinkedHashSet<>();
 
-    private BiConsumer<Row, Object> sender = (row, foreignKey) -> {
+    private BiConsumer<Row, @Nullable Object> sender = (row, foreignKey) -> {
         throw new IllegalStateException(
                 "Expected the sender of subscriptions in the task of their responses, but found none");
     };
@@ -47,12 +48,12 @@ final class SubscriptionRetries {
     }
 
     /** Sets the function that subscribes a row to a foreign key, with a response even if there is no match. */
-    void setSender(BiConsumer<Row, Object> sender) {
+    void setSender(BiConsumer<Row, @Nullable Object> sender) {
         this.sender = sender;
     }
 
     /** Sends the subscription of a row again, unless that has been done since its last change or valid response. */
-    void retry(Row current, Object foreignKey) {
+    void retry(Row current, @Nullable Object foreignKey) {
         ByteBuffer key = keyOf(current);
         if (!unresolved.contains(key) && awaited.add(key)) {
             sender.accept(current, foreignKey);

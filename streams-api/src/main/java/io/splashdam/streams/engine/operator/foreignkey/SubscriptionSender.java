@@ -74,6 +74,7 @@ public final class SubscriptionSender implements Operator {
         if (!isThere) {
             return;
         }
+        retries.end(in);
         if (foreignBefore != null && !isSame(foreignBefore, foreignNow)) {
             send(in, foreignBefore, Instruction.DELETE_KEY_NO_PROPAGATE);
         }

@@ -192,12 +192,22 @@ final class OwnStoreContext implements ChangelogContext {
 
     @Override
     public Serde<?> keySerde() {
-        return environment.keySerde().get();
+        return keySerde(null);
+    }
+
+    @Override
+    public Serde<?> keySerde(@Nullable Serde<?> chosen) {
+        return environment.keySerde().apply(chosen);
     }
 
     @Override
     public Serde<?> valueSerde() {
-        return environment.valueSerde().get();
+        return valueSerde(null);
+    }
+
+    @Override
+    public Serde<?> valueSerde(@Nullable Serde<?> chosen) {
+        return environment.valueSerde().apply(chosen);
     }
 
     @Override

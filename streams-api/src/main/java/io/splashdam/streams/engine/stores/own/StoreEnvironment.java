@@ -4,16 +4,18 @@ import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds what the stores of one task need from their application.
  *
  * @param settings the settings of the application as they were given
- * @param keySerde returns the default serde of keys
- * @param valueSerde returns the default serde of values
+ * @param keySerde returns the serde to call for keys, given the chosen one or null
+ * @param valueSerde the same for values
  * @param topic returns the changelog of a store, or the source topic of a global store
  * @param directory returns the directory of the task; it is called only if files are needed
  * @param isInMemoryByDefault true if stores without a type are on the heap
@@ -22,8 +24,8 @@ public record StoreEnvironment(
         String applicationId,
         TaskId task,
         Map<String, Object> settings,
-        Supplier<Serde<?>> keySerde,
-        Supplier<Serde<?>> valueSerde,
+        Function<@Nullable Serde<?>, Serde<?>> keySerde,
+        Function<@Nullable Serde<?>, Serde<?>> valueSerde,
         StreamsMetrics metrics,
         UnaryOperator<String> topic,
         Supplier<Path> directory,

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.stores.typed;
 
 import io.splashdam.streams.processor.StateStoreContext;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,12 @@ public interface ChangelogContext extends StateStoreContext {
 
     /** Returns the topic that the serdes of a store receive. */
     String changelogTopic(String store);
+
+    /** Returns the serde to call for keys: {@code chosen}, or else the default. */
+    Serde<?> keySerde(@Nullable Serde<?> chosen);
+
+    /** Returns the serde to call for values, like {@link #keySerde(Serde)}. */
+    Serde<?> valueSerde(@Nullable Serde<?> chosen);
 
     /** Appends a record to the changelog with the next commit. A null value is a tombstone. */
     void logChange(String store, byte[] key, byte @Nullable [] value, long timestampMs);

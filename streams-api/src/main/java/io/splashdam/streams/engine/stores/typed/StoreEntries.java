@@ -50,7 +50,11 @@ public final class StoreEntries<K, V> {
 
     void init(StateStoreContext context) {
         String topic = context.applicationId() + "-" + store.name() + "-changelog";
+        Serde<?> keys = store.keySerde();
+        Serde<?> values = store.valueSerde();
         if (context instanceof ChangelogContext ours) {
+            keys = ours.keySerde(keys);
+            values = ours.valueSerde(values);
             topic = ours.changelogTopic(store.name());
             changelog = store.isLogged() ? ours : null;
             if (storesTimestamps) {
@@ -61,9 +65,8 @@ public final class StoreEntries<K, V> {
                     + context.getClass().getName()
                     + "; pass on the context of the task, or call withLoggingDisabled()");
         }
-        serdes = new StateSerdes<>(
-                topic, (Serde<K>) (store.keySerde() != null ? store.keySerde() : context.keySerde()), (Serde<Object>)
-                        (store.valueSerde() != null ? store.valueSerde() : context.valueSerde()));
+        serdes = new StateSerdes<>(topic, (Serde<K>) (keys != null ? keys : context.keySerde()), (Serde<Object>)
+                (values != null ? values : context.valueSerde()));
     }
 
     /** Returns a copy that reads values without their timestamps, and writes them with the timestamp -1. */

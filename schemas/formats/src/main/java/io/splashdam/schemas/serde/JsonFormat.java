@@ -1,0 +1,123 @@
+package io.splashdam.schemas.serde;
+
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.splashdam.schemas.client.SchemaFiles;
+import io.splashdam.schemas.format.ParsedSchema;
+import io.splashdam.schemas.format.SchemaType;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.avro.Schema;
+
+/** Writes JSON. The schema of a Java record is derived from its {@link Mapping}, and allows no other properties. */
+enum JsonFormat implements Format {
+    INSTANCE;
+
+    static final ObjectMapper MAPPER = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+
+    @Override
+    public SchemaType type() {
+        return SchemaType.JSON;
+    }
+
+    @Override
+    public String title() {
+        return "JSON Schema";
+    }
+
+    @Override
+    public String settingPrefix() {
+        return "json";
+    }
+
+    @Override
+    public Binding bind(Object source) {
+        if (!(source instanceof Class<?> type)) {
+            SchemaFiles files = SchemaFiles.of(type(), source.toString());
+            ParsedSchema parsed = files.parse();
+            return new Binding(
+                    JsonNode.class,
+                    "JSON",
+                    files,
+                    files,
+                    value -> parsed.fromJson(value.toString(), null),
+                    this::genericReader,
+                    null);
+        }
+        Mapping mapping = Mapping.of(type, "The value", Set.of());
+        ObjectNode schema = MAPPER.createObjectNode().put("$schema", "http://json-schema.org/draft-07/schema#");
+        // The reader ignores unknown fields and fills in defaults, so Avro's rules say best what it can read.
+        return new Binding(
+                type,
+                mapping.schema().getFullName(),
+                SchemaFiles.of(
+                        type(),
+                        schema.<ObjectNode>setAll(jsonSchema(mapping.schema())).toString()),
+                SchemaFiles.of(SchemaType.AVRO, mapping.schema().toString()),
+                value -> MAPPER.writeValueAsBytes(mapping.toJson().apply(value)),
+                writer -> payload -> mapping.read().apply(read(payload, Object.class)),
+                mapping.preserved());
+    }
+
+    private static ObjectNode jsonSchema(Schema avro) {
+        if (avro.isUnion()) {
+            ObjectNode json =
+                    jsonSchema(avro.getTypes().get(avro.getTypes().get(0).isNullable() ? 1 : 0));
+            if (json.get("enum") instanceof ArrayNode constants) {
+                constants.addNull();
+            }
+            return json.set(
+                    "type", MAPPER.createArrayNode().add(json.get("type")).add("null"));
+        }
+        ObjectNode json = MAPPER.createObjectNode();
+        String logicalType = Objects.toString(avro.getProp("logicalType"), "");
+        if (logicalType.matches("date|timestamp-micros")) {
+            return json.put("type", "string").put("format", logicalType.equals("date") ? "date" : "date-time");
+        }
+        switch (avro.getType()) {
+            case RECORD -> {
+                ObjectNode properties =
+                        json.put("title", avro.getName()).put("type", "object").putObject("properties");
+                ArrayNode required = json.put("additionalProperties", false).putArray("required");
+                avro.getFields().forEach(field -> properties.set(field.name(), jsonSchema(field.schema())));
+                avro.getFields().stream()
+                        .filter(field -> !field.hasDefaultValue())
+                        .forEach(field -> required.add(field.name()));
+            }
+            case ENUM ->
+                avro.getEnumSymbols().forEach(json.put("type", "string").putArray("enum")::add);
+            case ARRAY -> json.put("type", "array").set("items", jsonSchema(avro.getElementType()));
+            case MAP -> json.put("type", "object").set("additionalProperties", jsonSchema(avro.getValueType()));
+            case INT, LONG -> json.put("type", "integer");
+            case FLOAT, DOUBLE -> json.put("type", "number");
+            case BOOLEAN -> json.put("type", "boolean");
+            default -> json.put("type", "string");
+        }
+        return json;
+    }
+
+    @Override
+    public Object sourceOf(Object value) {
+        return value.getClass();
+    }
+
+    @Override
+    public Binding.Reader genericReader(ParsedSchema writer) {
+        return payload -> read(payload, JsonNode.class);
+    }
+
+    private static Object read(ByteBuffer payload, Class<?> type) throws IOException {
+        return Mapping.expect(
+                Object.class, MAPPER.readValue(payload.array(), payload.position(), payload.remaining(), type));
+    }
+}

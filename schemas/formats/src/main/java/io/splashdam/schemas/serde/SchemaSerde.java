@@ -1,0 +1,190 @@
+package io.splashdam.schemas.serde;
+
+import io.splashdam.schemas.client.BoundedCache;
+import io.splashdam.schemas.client.RegistryClient;
+import io.splashdam.schemas.client.RegistryUnavailableException;
+import io.splashdam.schemas.client.WireFormat;
+import io.splashdam.schemas.format.ParsedSchema;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A serde in Confluent's wire format, which is its own serializer and deserializer. Null stays null. If the registry is
+ * away, the {@link SerializationException} has a {@link RegistryUnavailableException} as its cause. Thread-safe.
+ *
+ * <p>The engine of Splashdam knows this class by its name, and calls the methods from {@link #forApplication} on by
+ * their names (ADR 116). Applications do not need them.
+ */
+public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deserializer<T>
+        permits AvroSerde, ProtobufSerde, JsonSchemaSerde {
+    private static final Logger log = LoggerFactory.getLogger(SchemaSerde.class);
+
+    private final Format format;
+    private final BoundedCache<Object, Binding> bindings = new BoundedCache<>();
+
+    /** Null if each value brings its own schema. */
+    private volatile @Nullable Binding fixed;
+
+    private volatile Map<String, ?> settings = Map.of();
+    private volatile @Nullable Session session;
+    private volatile boolean isKey;
+    private volatile boolean isOfApplication;
+
+    SchemaSerde(Format format, @Nullable Binding fixed) {
+        this.format = format;
+        this.fixed = fixed;
+    }
+
+    @Override
+    public void configure(Map<String, ?> configs, boolean isKey) {
+        String setting = format.settingPrefix() + (isKey ? ".key.type" : ".value.type");
+        if (fixed == null && configs.get(setting) != null) {
+            fixed = format.bind(ConfigDef.parseType(setting, configs.get(setting), ConfigDef.Type.CLASS));
+        }
+        this.settings = new HashMap<>(configs);
+        this.isKey = isKey;
+        // A default serde may get the registry of an embedded broker later.
+        this.session = configs.containsKey(RegistryClient.URL) ? newSession() : null;
+    }
+
+    /** Kafka Streams would pass the failure to a handler that may skip the record, so there the serde keeps waiting. */
+    private Session newSession() {
+        return new Session(settings, isKey, false, settings.containsKey("application.id") ? null : () -> false);
+    }
+
+    private Session session() {
+        return Objects.requireNonNullElseGet(session, this::newSession);
+    }
+
+    @Override
+    public byte @Nullable [] serialize(@Nullable String topic, @Nullable T value) {
+        if (value == null) {
+            return null;
+        }
+        Session known = session();
+        Binding binding = fixed != null ? fixed : bindings.get(format.sourceOf(value), format::bind);
+        Object checked = binding.type().cast(value);
+        try {
+            byte[] payload = binding.writer().write(checked);
+            return WireFormat.of(known.id(topic, binding), payload);
+        } catch (IOException | RuntimeException e) {
+            throw new SerializationException(
+                    "Cannot write " + binding.name() + " to " + topic + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public @Nullable T deserialize(@Nullable String topic, byte @Nullable [] bytes) {
+        if (bytes == null) {
+            return null;
+        }
+        Session known = session();
+        int id = WireFormat.id(bytes);
+        try {
+            return (T) known.readers.get(id, any -> reader(known, topic, id)).read(WireFormat.payload(bytes));
+        } catch (IOException | RuntimeException e) {
+            throw new SerializationException(
+                    "Cannot read a record with schema " + id + ": " + Objects.toString(e.getMessage(), e.toString()),
+                    e);
+        }
+    }
+
+    private Binding.Reader reader(Session known, @Nullable String topic, int id) {
+        ParsedSchema writer = known.registry.schema(id);
+        if (writer.type() != format.type()) {
+            throw new SerializationException("it is " + writer.type() + ", but the serde reads " + format.type());
+        }
+        Binding binding = fixed;
+        if (binding == null) {
+            return format.genericReader(writer);
+        }
+        if (isOfApplication
+                && known.isKey
+                && !binding.schema().parse().identity().equals(writer.identity())) {
+            log.warn(
+                    "Keys of {} have schema {}, which is not that of the application's {}. The id decides about the partition, so"
+                            + " equal keys may be in different tasks; call repartition() before joins and aggregations",
+                    topic,
+                    id,
+                    binding.name());
+        }
+        return binding.readers().apply(writer);
+    }
+
+    @Override
+    public Serializer<T> serializer() {
+        return this;
+    }
+
+    @Override
+    public Deserializer<T> deserializer() {
+        return this;
+    }
+
+    @Override
+    public void close() {}
+
+    /**
+     * Returns a copy with the settings of an application, or this serde if it is such a copy. The settings of {@link
+     * #configure} have priority if they name a registry, except in tests.
+     *
+     * @param isInternal true if the copy writes only stores and internal topics
+     * @param isClosing ends the retries; null if a failure could make the application skip a record
+     */
+    public Serde<T> forApplication(
+            Map<String, ?> ofApplication, boolean isKey, boolean isInternal, @Nullable BooleanSupplier isClosing) {
+        if (isOfApplication) {
+            return this;
+        }
+        Map<String, Object> all = new HashMap<>(ofApplication);
+        if (settings.containsKey(RegistryClient.URL)) {
+            // The login of the application is for its own registry.
+            all.keySet().removeIf(key -> key.contains(".auth."));
+        }
+        all.putAll(settings);
+        if (Session.isInMemory(ofApplication)) {
+            all.put(RegistryClient.URL, "mock://");
+        }
+        var copy = new SchemaSerde<T>(format, fixed);
+        copy.session = new Session(all, isKey, isInternal, isClosing);
+        copy.isOfApplication = true;
+        return copy;
+    }
+
+    /** Returns the name under which the definition of a store records this serde. */
+    public String formatName() {
+        return (fixed == null ? "generic " : "") + format.title();
+    }
+
+    /** Returns one line for {@link #whyCannotRead}, or an empty text if each value brings its own schema. */
+    public String storedSchema() {
+        Binding binding = fixed;
+        return binding == null ? "" : new StoredSchema(binding).line();
+    }
+
+    /** Returns a sentence for each reason why this serde cannot use the entries of a {@link #storedSchema}. */
+    public List<String> whyCannotRead(String storedSchema, boolean isOfKeys) {
+        return new StoredSchema(Objects.requireNonNull(fixed))
+                .whyCannotRead(StoredSchema.parse(storedSchema), isOfKeys);
+    }
+
+    /** Returns a test for the values that can stand for their bytes (ADR 109), or null if values may be mutable. */
+    public @Nullable Predicate<Object> preservedValues() {
+        Binding binding = fixed;
+        return binding == null ? null : binding.preserved();
+    }
+}

@@ -1,0 +1,126 @@
+package io.splashdam.streams.engine.serde;
+
+import io.splashdam.streams.kstream.SessionWindowedDeserializer;
+import io.splashdam.streams.kstream.SessionWindowedSerializer;
+import io.splashdam.streams.kstream.TimeWindowedDeserializer;
+import io.splashdam.streams.kstream.TimeWindowedSerializer;
+import io.splashdam.streams.serde.ImmutableSerde;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces each {@link RegistrySerde} with a copy that has the settings of one application. The original does not
+ * change, so one constant can serve keys and values, and several applications. Other serdes stay as they are.
+ *
+ * <p>Thread-safe. The lock is taken when tasks and queries begin, and not for records.
+ */
+public final class RegistryBinding {
+    private static final String URL = "schema.registry.url";
+
+    private final Map<String, Object> settings;
+    private final @Nullable BooleanSupplier isClosing;
+
+    /** Each operator has its own instance of a default serde, and these come and go with the tasks. */
+    private final Map<Object, Map<Role, Serde<?>>> copies = new WeakHashMap<>();
+
+    private volatile boolean isClosed;
+
+    /** Says what a serde converts. Only outputs have the subjects of their topics. */
+    public enum Role {
+        KEY,
+        VALUE,
+        OUTPUT_KEY,
+        OUTPUT_VALUE
+    }
+
+    /** @param mayGiveUp false if the serdes must wait for their registry, because a handler could skip the record */
+    public RegistryBinding(Map<String, ?> settings, boolean mayGiveUp) {
+        this.settings = new HashMap<>(settings);
+        this.isClosing = mayGiveUp ? () -> isClosed : null;
+    }
+
+    /** Adds the settings for the registry of the embedded broker, unless the application names another registry. */
+    public synchronized RegistryBinding withDefaults(Map<String, ?> ofHost) {
+        if (!settings.containsKey(URL)) {
+            settings.putAll(ofHost);
+        }
+        return this;
+    }
+
+    /** Replaces the registry with one in memory, for tests. */
+    public synchronized RegistryBinding inMemory() {
+        settings.put(URL, "mock://");
+        return this;
+    }
+
+    /** Ends the retries of the serdes, so that the application can stop while its registry is away. */
+    public void close() {
+        isClosed = true;
+    }
+
+    /** Returns the serde that the application uses in place of this one. */
+    @SuppressWarnings({"unchecked", "ReferenceEquality"})
+    public <T> Serde<T> bind(Serde<T> serde, Role role) {
+        if (serde instanceof CodecSerde) {
+            return serde;
+        }
+        Serializer<T> writer = serde.serializer();
+        Deserializer<T> reader = serde.deserializer();
+        Serializer<T> boundWriter = writer == null ? null : bindSide(writer, role);
+        Deserializer<T> boundReader = reader == null ? null : bindSide(reader, role);
+        if (boundWriter == writer && boundReader == reader) {
+            return serde;
+        }
+        if (serde instanceof InheritedSerde<T> inherited) {
+            return new InheritedSerde<>(bind(inherited.input(), role));
+        }
+        if (serde instanceof ImmutableSerde<T> declared) {
+            return ImmutableSerde.of(bind(declared.inner(), role));
+        }
+        return boundWriter != null && boundWriter == (Object) boundReader
+                ? (Serde<T>) boundWriter
+                : Codecs.sides(boundWriter, boundReader);
+    }
+
+    /** Returns the serializer or deserializer that the application uses in place of this one. */
+    @SuppressWarnings("unchecked")
+    public <S> S bindSide(S side, Role role) {
+        RegistrySerde found = RegistrySerde.ofSide(side);
+        if (found != null) {
+            return (S) copy(found, role);
+        }
+        if (side.getClass().getSuperclass() != Object.class) {
+            // A subclass of a windowed serializer or deserializer may write other bytes, or have no inner one.
+            return side;
+        }
+        if (side instanceof TimeWindowedSerializer<?> windowed && RegistrySerde.isOne(windowed.inner())) {
+            return (S) new TimeWindowedSerializer<>(bindSide(windowed.inner(), role));
+        }
+        if (side instanceof SessionWindowedSerializer<?> windowed && RegistrySerde.isOne(windowed.inner())) {
+            return (S) new SessionWindowedSerializer<>(bindSide(windowed.inner(), role));
+        }
+        if (side instanceof SessionWindowedDeserializer<?> windowed && RegistrySerde.isOne(windowed.inner())) {
+            return (S) new SessionWindowedDeserializer<>(bindSide(windowed.inner(), role));
+        }
+        if (side instanceof TimeWindowedDeserializer<?> windowed && RegistrySerde.isOne(windowed.inner())) {
+            var copy = new TimeWindowedDeserializer<>(bindSide(windowed.inner(), role), windowed.getWindowSize());
+            copy.setIsChangelogTopic(windowed.isChangelogTopic());
+            return (S) copy;
+        }
+        return side;
+    }
+
+    private synchronized Serde<?> copy(RegistrySerde original, Role role) {
+        boolean isKey = role == Role.KEY || role == Role.OUTPUT_KEY;
+        boolean isInternal = role == Role.KEY || role == Role.VALUE;
+        return copies.computeIfAbsent(original.serde(), any -> new EnumMap<>(Role.class))
+                .computeIfAbsent(role, any -> original.forApplication(settings, isKey, isInternal, isClosing));
+    }
+}
