@@ -28,6 +28,7 @@ import io.splashdam.app.records.StoresCommand;
 import io.splashdam.app.repair.RepairCommand;
 import io.splashdam.app.reset.ResetCommand;
 import io.splashdam.app.run.RunCommand;
+import io.splashdam.app.schemas.SchemasCommand;
 import io.splashdam.app.secure.SecureCommand;
 import io.splashdam.app.secure.UsersCommand;
 import io.splashdam.app.server.BrokerCommand;
@@ -90,6 +91,7 @@ final class CommandTree {
         commands.put("topics", TopicsCommand::new);
         commands.put("produce", ProduceCommand::new);
         commands.put("consume", ConsumeCommand::new);
+        commands.put("schemas", SchemasCommand::new);
         commands.put("stores", StoresCommand::new);
         commands.put("groups", GroupsCommand::new);
         commands.put("offsets", OffsetsCommand::new);

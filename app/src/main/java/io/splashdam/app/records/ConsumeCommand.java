@@ -1,5 +1,8 @@
 package io.splashdam.app.records;
 
+import io.splashdam.app.registry.RegistryOptions;
+import io.splashdam.schemas.client.WireFormat;
+import io.splashdam.shell.ByteFormat;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
@@ -11,10 +14,13 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -26,12 +32,17 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Implements {@code splashdam consume}, which prints the records of a topic. */
 @Command(
         name = "consume",
-        description = "Print the records of a topic, and wait for new ones.",
+        description = {
+            "Print the records of a topic, and wait for new ones.",
+            "Keys and values with the id of a schema are printed as JSON, unless another format is selected."
+        },
         footerHeading = "%nExamples:%n",
         footer = {
             "  splashdam consume --topic greetings --from-beginning",
@@ -46,6 +57,9 @@ import picocli.CommandLine.Option;
 public final class ConsumeCommand implements Callable<Integer> {
     private final Terminal terminal;
 
+    @Spec
+    private @Nullable CommandSpec spec;
+
     @Mixin
     private ConnectOptions connect = new ConnectOptions();
 
@@ -57,6 +71,9 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     @Mixin
     private PrintOptions print = new PrintOptions();
+
+    @Mixin
+    private RegistryOptions registry = new RegistryOptions();
 
     @Option(
             names = {"--include", "--whitelist"},
@@ -120,7 +137,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         validate();
-        PrintFormat format = print.format(output, records);
+        PrintFormat format = format();
         StartOffset from = from();
         Instant untilTime = untilTime();
         connect.requireListener();
@@ -136,6 +153,32 @@ public final class ConsumeCommand implements Callable<Integer> {
         } finally {
             terminal.out().flush();
         }
+    }
+
+    private PrintFormat format() {
+        PrintFormat plain = print.format(output, records, records.keyFormat, records.valueFormat);
+        var schemas = new SchemaNotations(registry, connect, terminal.err());
+        Map<String, PrintFormat> decoding = new HashMap<>();
+        Function<String, PrintFormat> ofTopic = topic -> print.format(
+                output,
+                records,
+                decodes("--key-format", records.keyFormat)
+                        ? schemas.around(records.keyFormat, topic + "-key")
+                        : records.keyFormat,
+                decodes("--value-format", records.valueFormat)
+                        ? schemas.around(records.valueFormat, topic + "-value")
+                        : records.valueFormat);
+        return (record, out) -> {
+            boolean mayHaveId = (record.key() != null && WireFormat.mayHaveId(record.key()))
+                    || (record.value() != null && WireFormat.mayHaveId(record.value()));
+            (mayHaveId ? decoding.computeIfAbsent(record.topic(), ofTopic) : plain).write(record, out);
+        };
+    }
+
+    private boolean decodes(String option, ByteFormat format) {
+        return format == ByteFormat.JSON
+                || spec == null
+                || !spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     private ExitCode read(

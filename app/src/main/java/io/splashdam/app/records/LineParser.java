@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -28,9 +29,9 @@ record LineParser(String topic, @Nullable Integer partition, Layout layout, Form
             String headerKeySeparator,
             byte @Nullable [] nullMarker) {}
 
-    /** The formats of keys and values. */
-    record Formats(ByteFormat key, ByteFormat value) {
-        static final Formats PLAIN = new Formats(ByteFormat.UTF8, ByteFormat.UTF8);
+    /** Converts the texts of keys and values to their bytes, or throws a {@link ByteFormat.Mismatch}. */
+    record Formats(UnaryOperator<byte[]> key, UnaryOperator<byte[]> value) {
+        static final Formats PLAIN = new Formats(ByteFormat.UTF8::parse, ByteFormat.UTF8::parse);
     }
 
     /** The key and the headers that are the same for all records. */
@@ -97,12 +98,12 @@ record LineParser(String topic, @Nullable Integer partition, Layout layout, Form
         return true;
     }
 
-    private byte @Nullable [] unlessNull(byte[] part, ByteFormat byteFormat, String role) {
+    private byte @Nullable [] unlessNull(byte[] part, UnaryOperator<byte[]> format, String role) {
         if (Arrays.equals(part, layout.nullMarker())) {
             return null;
         }
         try {
-            return byteFormat.parse(part);
+            return format.apply(part);
         } catch (ByteFormat.Mismatch mismatch) {
             throw new InvalidLine("has an unreadable " + role + ": " + mismatch.getMessage());
         }

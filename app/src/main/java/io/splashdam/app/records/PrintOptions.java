@@ -52,15 +52,15 @@ final class PrintOptions {
             description = KeyWindow.HELP)
     private @Nullable KeyWindow keyWindow;
 
-    PrintFormat format(OutputOptions output, RecordOptions records) {
-        Notation keys = keyWindow == null ? records.keyFormat : keyWindow.around(records.keyFormat);
+    PrintFormat format(OutputOptions output, RecordOptions records, Notation key, Notation values) {
+        Notation keys = keyWindow == null ? key : keyWindow.around(key);
         if (output.isJson()) {
-            return new JsonFormat(keys, records.valueFormat);
+            return new JsonFormat(keys, values);
         }
         PrintFormat format = pattern == null ? lines(records) : PatternFormat.parse(pattern, nullText(""));
-        return keys == ByteFormat.UTF8 && records.valueFormat == ByteFormat.UTF8
+        return keys == ByteFormat.UTF8 && values == ByteFormat.UTF8
                 ? format
-                : new ConvertingFormat(keys, records.valueFormat, format);
+                : new ConvertingFormat(keys, values, format);
     }
 
     private PrintFormat lines(RecordOptions records) {

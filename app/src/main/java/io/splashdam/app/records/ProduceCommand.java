@@ -1,5 +1,7 @@
 package io.splashdam.app.records;
 
+import io.splashdam.app.registry.RegistryOptions;
+import io.splashdam.schemas.client.RecordJson;
 import io.splashdam.shell.ByteFormat;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
@@ -19,11 +21,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -45,6 +50,7 @@ import picocli.CommandLine.Parameters;
             "  splashdam produce --topic images --key cat cat.jpg                     # the whole file is one record",
             "  splashdam produce --topic orders --lines -K : monday.txt tuesday.txt   # each line is a record",
             "  echo 'a,7' | splashdam produce --topic counts -K , --value-format long",
+            "  splashdam produce --topic orders --subject orders-value < orders.json  # Avro, Protobuf or JSON Schema",
             "  splashdam produce --topic t --property parse.key=true --property parse.headers=true"
         })
 public final class ProduceCommand implements Callable<Integer> {
@@ -83,6 +89,24 @@ public final class ProduceCommand implements Callable<Integer> {
             paramLabel = "TEXT",
             description = "Key of all records.")
     private @Nullable String fixedKey;
+
+    @Option(
+            names = "--subject",
+            paramLabel = "SUBJECT",
+            description = "Read values as JSON, and write them with the latest schema of this subject.")
+    private @Nullable String subject;
+
+    @Option(names = "--key-subject", paramLabel = "SUBJECT", description = "The same for keys.")
+    private @Nullable String keySubject;
+
+    @Option(
+            names = "--message",
+            paramLabel = "NAME",
+            description = "The Protobuf message of --subject (default: its first one).")
+    private @Nullable String message;
+
+    @Mixin
+    private RegistryOptions registry = new RegistryOptions();
 
     @Option(names = "-Z", description = "Send empty keys and values as null. A null value is a tombstone.")
     private boolean emptyIsNull;
@@ -153,6 +177,13 @@ public final class ProduceCommand implements Callable<Integer> {
         records.validate();
         if (records.topic == null) {
             throw CommandFailure.usage("no topic was specified", "add --topic NAME");
+        }
+        if ((subject != null && records.valueFormat != ByteFormat.UTF8)
+                || (keySubject != null && records.keyFormat != ByteFormat.UTF8)) {
+            throw CommandFailure.usage("a subject and a format are mutually exclusive", "use one of them");
+        }
+        if (message != null && subject == null) {
+            throw CommandFailure.usage("--message requires --subject", "name the subject of the values");
         }
         if (lines && files.isEmpty()) {
             throw CommandFailure.usage(
@@ -280,19 +311,44 @@ public final class ProduceCommand implements Callable<Integer> {
                 properties.getOrDefault("headers.separator", ","),
                 properties.getOrDefault("headers.key.separator", ":"),
                 nullMarker == null ? null : utf8(nullMarker));
+        LineParser.Formats formats = formats();
         return new LineParser(
                 String.valueOf(records.topic),
                 records.partition,
                 layout,
-                new LineParser.Formats(records.keyFormat, records.valueFormat),
+                formats,
                 new LineParser.Fixed(
-                        fixedKeyBytes(),
+                        fixedKeyBytes(formats),
                         headers.stream().map(ProduceCommand::header).toList()));
     }
 
-    private byte @Nullable [] fixedKeyBytes() {
+    private LineParser.Formats formats() {
+        if (subject == null && keySubject == null) {
+            return new LineParser.Formats(records.keyFormat::parse, records.valueFormat::parse);
+        }
+        var json = new RecordJson(registry.require(connect, timeout.ms()));
         try {
-            return fixedKey == null ? null : records.keyFormat.parse(utf8(fixedKey));
+            return new LineParser.Formats(
+                    keySubject == null ? records.keyFormat::parse : ofJson(json.fromJson(keySubject, null)),
+                    subject == null ? records.valueFormat::parse : ofJson(json.fromJson(subject, message)));
+        } catch (KafkaException e) {
+            throw RegistryOptions.failure(e);
+        }
+    }
+
+    private static UnaryOperator<byte[]> ofJson(Function<String, byte[]> encoder) {
+        return text -> {
+            try {
+                return encoder.apply(new String(text, StandardCharsets.UTF_8));
+            } catch (SerializationException e) {
+                throw new ByteFormat.Mismatch(String.valueOf(e.getMessage()).replaceFirst("\\.$", ""));
+            }
+        };
+    }
+
+    private byte @Nullable [] fixedKeyBytes(LineParser.Formats formats) {
+        try {
+            return fixedKey == null ? null : formats.key().apply(utf8(fixedKey));
         } catch (ByteFormat.Mismatch mismatch) {
             throw CommandFailure.usage("--key: " + mismatch.getMessage(), "check --key-format");
         }

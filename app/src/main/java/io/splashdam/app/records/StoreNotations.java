@@ -6,12 +6,17 @@ import io.splashdam.streams.engine.changes.StoreDefinition;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses how the keys and values of a store are printed, by its definition. */
-record StoreNotations(StoreDefinition definition) {
+/**
+ * Chooses how the keys and values of a store are printed, by its definition.
+ *
+ * @param schemas returns the notation for a serde with a schema, given the one for other bytes
+ */
+record StoreNotations(StoreDefinition definition, UnaryOperator<Notation> schemas) {
     private static final Pattern WINDOWED = Pattern.compile("(.*) in windows of (?:sessions|(\\d+) ms)");
 
     private static final Map<String, ByteFormat> BY_SERDE = Map.of(
@@ -72,12 +77,15 @@ record StoreNotations(StoreDefinition definition) {
         return ofSerde(isInternal() ? "" : definition.get(field), given);
     }
 
-    private static Notation ofSerde(String serde, @Nullable ByteFormat given) {
+    private Notation ofSerde(String serde, @Nullable ByteFormat given) {
         Matcher windowed = WINDOWED.matcher(serde);
         if (windowed.matches()) {
             String size = windowed.group(2);
             return (size == null ? KeyWindow.SESSION : KeyWindow.ofSize(Long.parseLong(size)))
                     .around(ofSerde(windowed.group(1), given));
+        }
+        if (given == null && serde.matches("(generic )?(Avro|Protobuf|JSON Schema)")) {
+            return schemas.apply(UNKNOWN);
         }
         Notation known = given != null ? given : serde.startsWith("JSON of ") ? ByteFormat.JSON : BY_SERDE.get(serde);
         return known != null ? known : UNKNOWN;

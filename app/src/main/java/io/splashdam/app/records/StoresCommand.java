@@ -1,5 +1,6 @@
 package io.splashdam.app.records;
 
+import io.splashdam.app.registry.RegistryOptions;
 import io.splashdam.app.stopped.StoppedBroker;
 import io.splashdam.shell.ByteFormat;
 import io.splashdam.shell.CommandFailure;
@@ -95,6 +96,9 @@ public final class StoresCommand implements Callable<Integer> {
     private OutputOptions output = new OutputOptions();
 
     @Mixin
+    private RegistryOptions registry = new RegistryOptions();
+
+    @Mixin
     private TimeoutOption timeout = new TimeoutOption();
 
     /** A store for {@code -o json}. */
@@ -139,13 +143,27 @@ public final class StoresCommand implements Callable<Integer> {
             if (store == null) {
                 list(stores);
             } else {
-                print(changelogs, changelogs.topic(store), new StoreNotations(definition(store, stores)));
+                print(
+                        changelogs,
+                        changelogs.topic(store),
+                        new StoreNotations(definition(store, stores), this::withSchemas));
             }
         } catch (KafkaException e) {
             throw KafkaFailures.of(e, "reading the stores of '" + applicationId + "'", where);
         } finally {
             terminal.out().flush();
         }
+    }
+
+    private Notation withSchemas(Notation bytes) {
+        var schemas = new SchemaNotations(registry, connect, terminal.err());
+        if ((embedded == null || registry.isGiven(connect)) && schemas.registry() != null) {
+            return schemas.around(bytes, null);
+        }
+        terminal.err()
+                .println("entries with a schema are printed as bytes, because no registry runs here; start the broker"
+                        + " with --schemas and connect to it, or add --schemas URL");
+        return bytes;
     }
 
     private void list(Map<String, StoreDefinition> stores) {

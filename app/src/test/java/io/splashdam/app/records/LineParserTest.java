@@ -72,7 +72,7 @@ class LineParserTest {
 
     @Test
     void notationsBecomeBytes() {
-        var formats = new LineParser.Formats(ByteFormat.HEX, ByteFormat.LONG);
+        var formats = new LineParser.Formats(ByteFormat.HEX::parse, ByteFormat.LONG::parse);
         var parser = new LineParser("t", null, layout(true, false, ",", null), formats, LineParser.Fixed.NOTHING);
 
         assertThat(parser.parse(bytes("ff00,258")).key()).containsExactly(0xff, 0);
