@@ -1,17 +1,17 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.broker.ring.AppendCallback;
-import io.splashdam.broker.partition.AppendRule;
-import io.splashdam.broker.partition.Partition;
-import io.splashdam.broker.log.directory.Batches;
-import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.log.directory.Batches;
+import io.splashdam.broker.partition.AppendRule;
 import io.splashdam.broker.partition.Backpressure.Reservation;
 import io.splashdam.broker.partition.Backpressure.Sender;
 import io.splashdam.broker.partition.Leadership;
+import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.replication.FollowerFetch;
+import io.splashdam.broker.ring.AppendCallback;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
