@@ -11,7 +11,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.MalformedURLException;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,8 +47,7 @@ final class ApplicationClass {
 
     /** Adds jars and directories to the class path of this thread and of the threads that it starts. */
     static ClassLoader use(List<Path> classpath) {
-        URLClassLoader loader =
-                new URLClassLoader("application", urls(classpath), ApplicationClass.class.getClassLoader());
+        ClassLoader loader = new ApplicationLoader(urls(classpath));
         Thread.currentThread().setContextClassLoader(loader);
         return loader;
     }
