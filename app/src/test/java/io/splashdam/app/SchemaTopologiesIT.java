@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.protobuf.StringValue;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.schemas.serde.Default;
@@ -26,6 +27,7 @@ import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.TableJoined;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.serde.JsonSerde;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -254,6 +256,21 @@ class SchemaTopologiesIT {
         write("names", TEXT, "n", "new");
 
         run(join(SchemaSerdes.avro(V2.Total.class), isLeft), Map.of());
+
+        assertThat(TopicReader.latest(splashdam, "totals", TEXT, TEXT)).isEqualTo(Map.of("row", "new"));
+    }
+
+    @Test
+    void aForeignKeyJoinUpdatesRowsWhoseJsonHasGainedAField() throws Exception {
+        // The class keeps its name, so the earlier version is played by a mapper that leaves the field out.
+        var earlier = JsonSerde.of(
+                V2.Total.class, JsonSerde.newMapper().setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL));
+        write("orders", earlier, "row", new V2.Total(1, null));
+        write("names", TEXT, "n", "old");
+        run(join(earlier, false), Map.of());
+        write("names", TEXT, "n", "new");
+
+        run(join(JsonSerde.of(V2.Total.class), false), Map.of());
 
         assertThat(TopicReader.latest(splashdam, "totals", TEXT, TEXT)).isEqualTo(Map.of("row", "new"));
     }

@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.streams.engine.serde.RegistrySerde;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ public final class ResponseJoin implements Operator {
     private final ForeignKeyJoin join;
     private final SubscriptionRetries retries;
 
-    /** A new schema changes the hash of a row that has not changed, so no other response may follow an outdated one. */
+    /** An added field changes the hash of a row that has not changed, so no other response may follow an outdated one. */
     private final boolean mayHaveEvolved;
 
     private final ByteSink bytes = new ByteSink(256);
@@ -43,7 +44,7 @@ public final class ResponseJoin implements Operator {
         this.valueSerde = join.leftValueCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
         this.join = join;
-        this.mayHaveEvolved = RegistrySerde.of(valueSerde) != null;
+        this.mayHaveEvolved = valueSerde.format() instanceof CodecSerde || RegistrySerde.of(valueSerde) != null;
         this.retries = SubscriptionRetries.of(context, join);
     }
 
