@@ -196,8 +196,8 @@ final class RegistryHttp {
         }
         String message = body.path("message").asText();
         int code = body.path("error_code").asInt();
-        // A proxy or a wrong path gives a 404 too, but without a code that says what is unknown.
-        if (FINAL.contains(status) && (status != 404 || code > 404) && code != WRONG_MODE) {
+        // A proxy gives the same statuses without a code, and a wrong path a 404 that does not say what is unknown.
+        if (FINAL.contains(status) && code > (status == 404 ? 404 : 0) && code != WRONG_MODE) {
             throw new RegistryRefusal(status, message.isEmpty() ? "Status " + status + " from " + base : message);
         }
         throw new RegistryUnavailableException(

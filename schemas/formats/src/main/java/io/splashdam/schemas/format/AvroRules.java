@@ -86,9 +86,10 @@ final class AvroRules extends Comparison<Schema> {
     private static boolean hasSameMeaning(Schema reader, Schema writer) {
         String readerType = reader.getProp("logicalType");
         String writerType = writer.getProp("logicalType");
-        return readerType == null
+        // The bytes of a decimal are not its text.
+        return (readerType == null && !("decimal".equals(writerType) && reader.getType() == Type.STRING))
                 || writerType == null
-                || (readerType.equals(writerType)
+                || (writerType.equals(readerType)
                         && number(reader, "scale") == number(writer, "scale")
                         && number(reader, "precision") >= number(writer, "precision"));
     }

@@ -1,6 +1,7 @@
 package io.splashdam.schemas.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -22,6 +23,12 @@ record JsonCase(String type, List<JsonNode> parts, @Nullable Set<String> values)
     private static final List<String> TYPES =
             List.of("object", "array", "string", "integer", "number", "boolean", "null");
 
+    /** Limits the approximate heap for the cases of one value, each of which has its own parts and values. */
+    private static final long MAX_BYTES = 16 << 20;
+
+    private static final int OBJECT_BYTES = 100;
+    private static final int MAX_PLAIN_ZEROS = 20;
+
     /** Returns cases that cover at least the values that match all schemas. */
     static List<JsonCase> split(List<JsonNode> schemas, Steps steps) {
         return split(schemas, 0, steps);
@@ -37,10 +44,18 @@ record JsonCase(String type, List<JsonNode> parts, @Nullable Set<String> values)
         record Partial(List<JsonNode> parts, int next) {}
         List<JsonCase> cases = new ArrayList<>();
         Queue<Partial> open = new ArrayDeque<>(List.of(new Partial(schemas, alreadySplit)));
+        long bytes = 0;
         while (!open.isEmpty()) {
             Partial partial = open.remove();
+            if (bytes + open.size() * (OBJECT_BYTES + 4L * partial.parts().size()) > MAX_BYTES) {
+                throw new Steps.Exhausted();
+            }
             if (partial.next() == partial.parts().size()) {
+                int known = cases.size();
                 TYPES.forEach(type -> addIfPossible(type, partial.parts(), cases, steps));
+                bytes += cases.subList(known, cases.size()).stream()
+                        .mapToLong(JsonCase::bytes)
+                        .sum();
                 continue;
             }
             JsonNode part = partial.parts().get(partial.next());
@@ -106,13 +121,21 @@ record JsonCase(String type, List<JsonNode> parts, @Nullable Set<String> values)
                     ? "integer"
                     : value.getNodeType().name();
             if (own.equalsIgnoreCase(type)) {
-                values.add(
-                        value.isNumber()
-                                ? value.decimalValue().stripTrailingZeros().toPlainString()
-                                : value.toString());
+                values.add(value.isNumber() ? text(value.decimalValue().stripTrailingZeros()) : value.toString());
             }
         }
         return values;
+    }
+
+    private static String text(BigDecimal number) {
+        return Math.abs(number.scale()) > MAX_PLAIN_ZEROS ? number.toString() : number.toPlainString();
+    }
+
+    private long bytes() {
+        Stream<String> texts = values == null ? Stream.empty() : values.stream();
+        return OBJECT_BYTES
+                + 4L * parts.size()
+                + texts.mapToLong(text -> OBJECT_BYTES + text.length()).sum();
     }
 
     /** Returns the values that the parts have for a keyword. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.apache.avro.Schema;
 
-/** Avro lets a long become a timestamp, and a string a UUID or bytes. Stored values do not have that meaning. */
+/** Avro lets a long become a timestamp or a rounded double, and a string a UUID or bytes. Stored values do not have that meaning. */
 final class AvroMeanings {
     private final Set<String> seen = new HashSet<>();
     private final List<String> reasons = new ArrayList<>();
@@ -35,7 +35,7 @@ final class AvroMeanings {
                             .filter(branch -> !branch.isNullable() && !writer.isNullable())
                             .limit(1)
                             .forEach(branch -> compare(field, branch, writer));
-        } else if (!meaning(reader).equals(meaning(writer))) {
+        } else if (!meaning(reader).equals(meaning(writer)) || isRounded(reader, writer)) {
             reasons.add("The field " + field + " has changed from " + writer + " to " + reader + ".");
         } else if (reader.getType() == Schema.Type.ARRAY) {
             compare(field, reader.getElementType(), writer.getElementType());
@@ -49,6 +49,10 @@ final class AvroMeanings {
                         .forEach(before -> compare(field + "." + now.name(), now.schema(), before.schema()));
             }
         }
+    }
+
+    private static boolean isRounded(Schema reader, Schema writer) {
+        return Set.of("int float", "long float", "long double").contains(writer.getName() + " " + reader.getName());
     }
 
     private static String meaning(Schema type) {

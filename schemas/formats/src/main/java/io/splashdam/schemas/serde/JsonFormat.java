@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,6 +26,13 @@ enum JsonFormat implements Format {
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
+
+    /** A double would round a number that is only passed on. */
+    private static final ObjectReader TREES = MAPPER.readerFor(JsonNode.class)
+            .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
+
+    private static final ObjectReader OBJECTS = MAPPER.readerFor(Object.class);
 
     @Override
     public SchemaType type() {
@@ -65,7 +74,7 @@ enum JsonFormat implements Format {
                         schema.<ObjectNode>setAll(jsonSchema(mapping.schema())).toString()),
                 SchemaFiles.of(SchemaType.AVRO, mapping.schema().toString()),
                 value -> MAPPER.writeValueAsBytes(mapping.toJson().apply(value)),
-                writer -> payload -> mapping.read().apply(read(payload, Object.class)),
+                writer -> payload -> mapping.read().apply(read(payload, OBJECTS)),
                 mapping.preserved());
     }
 
@@ -113,11 +122,10 @@ enum JsonFormat implements Format {
 
     @Override
     public Binding.Reader genericReader(ParsedSchema writer) {
-        return payload -> read(payload, JsonNode.class);
+        return payload -> read(payload, TREES);
     }
 
-    private static Object read(ByteBuffer payload, Class<?> type) throws IOException {
-        return Mapping.expect(
-                Object.class, MAPPER.readValue(payload.array(), payload.position(), payload.remaining(), type));
+    private static Object read(ByteBuffer payload, ObjectReader reader) throws IOException {
+        return Mapping.expect(Object.class, reader.readValue(payload.array(), payload.position(), payload.remaining()));
     }
 }

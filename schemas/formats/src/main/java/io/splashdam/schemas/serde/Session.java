@@ -43,7 +43,7 @@ final class Session {
         }
     }
 
-    /** @param isClosing ends the retries early; null if they have no limit by default */
+    /** @param isClosing ends the retries early; null if they must have no limit */
     Session(Map<String, ?> settings, boolean isKey, boolean isInternal, @Nullable BooleanSupplier isClosing) {
         this.registry = registry(settings, isClosing);
         this.isKey = isKey;
@@ -72,7 +72,7 @@ final class Session {
         }
         Map<String, Object> all = new HashMap<>(settings);
         if (isClosing == null) {
-            all.putIfAbsent(RegistryClient.TIMEOUT, Long.MAX_VALUE);
+            all.put(RegistryClient.TIMEOUT, Long.MAX_VALUE);
         }
         return new RegistryClient(all, failure -> isClosing == null || !isClosing.getAsBoolean());
     }

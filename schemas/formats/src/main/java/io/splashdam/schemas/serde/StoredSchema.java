@@ -39,6 +39,13 @@ record StoredSchema(String name, SchemaFiles schema) {
                             + " or its file would hide all entries.");
         }
         List<String> reasons = reader.whyCannotRead(writer);
-        return reasons.isEmpty() && schema.type() == SchemaType.AVRO ? AvroMeanings.changes(reader, writer) : reasons;
+        if (!reasons.isEmpty()) {
+            return reasons;
+        }
+        return switch (schema.type()) {
+            case AVRO -> AvroMeanings.changes(reader, writer);
+            case PROTOBUF -> ProtobufMeanings.changes(reader, writer, name);
+            case JSON -> List.of();
+        };
     }
 }

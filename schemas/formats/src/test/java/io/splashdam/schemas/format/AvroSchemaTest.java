@@ -50,6 +50,7 @@ class AvroSchemaTest {
             {'type':'long','logicalType':'timestamp-micros'} | {'type':'long','logicalType':'timestamp-millis'} | The field f is timestamp-micros in the writer's schema, which cannot be read as timestamp-millis.
             {'type':'bytes','logicalType':'decimal','precision':4,'scale':2} | {'type':'bytes','logicalType':'decimal','precision':9,'scale':2} |
             {'type':'bytes','logicalType':'decimal','precision':4,'scale':2} | {'type':'bytes','logicalType':'decimal','precision':9,'scale':3} | The field f is decimal(4, 2) in the writer's schema, which cannot be read as decimal(9, 3).
+            {'type':'bytes','logicalType':'decimal','precision':4,'scale':2} | 'string' | The field f is decimal(4, 2) in the writer's schema, which cannot be read as string.
             """)
     void comparesWriterAndReader(String writer, String reader, String reason) {
         assertThat(String.join("\n", withField(reader).whyCannotRead(withField(writer))))

@@ -111,6 +111,17 @@ class HostileInputTest {
     }
 
     @Test
+    void doesNotCopyAnEnumIntoEachOfManyAlternatives() {
+        ParsedSchema writer = json("{'description':'" + "x".repeat(100_000) + "','enum':["
+                + joined(1000, ",", i -> (i + 1) + "e990") + "],'anyOf':[" + joined(1000, ",", i -> "{}") + "]}");
+
+        assertThat(json("{'type':'string'}").whyCannotRead(writer))
+                .singleElement()
+                .asString()
+                .contains("too complex");
+    }
+
+    @Test
     void followsLongChainsOfNamesWithoutRecursion() {
         String messages = joined(2000, "", i -> "message M" + i + " { optional M" + (i + 1) + " f = 1; }");
         String definitions = "{'$ref':'#/d/0','d':["

@@ -3,12 +3,16 @@ package io.splashdam.schemas.serde;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.google.protobuf.Api;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Method;
 import io.splashdam.schemas.client.MemoryRegistry;
 import io.splashdam.schemas.client.WireFormat;
 import io.splashdam.schemas.format.ParsedSchema;
+import io.splashdam.schemas.format.ProtobufSchema;
+import io.splashdam.schemas.format.SchemaType;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -163,6 +167,30 @@ class SchemaSerdesTest {
                         convert(new First.Order(1, "x", Instant.EPOCH), before, of(format, WithoutDefault.Order.class)))
                 .isInstanceOf(SerializationException.class)
                 .hasMessageContaining("Order.customer");
+    }
+
+    @Test
+    void storedNumbersMayBeWidenedButNotTruncatedOrRounded() {
+        assertThat(total("int64").whyCannotRead(total("int32").storedSchema(), false))
+                .isEmpty();
+        assertThat(total("int32").whyCannotRead(total("int64").storedSchema(), false))
+                .containsExactly("The field Total.cents has changed from int64 to int32.");
+        assertThat(of("avro", Double.class).whyCannotRead(of("avro", Long.class).storedSchema(), false))
+                .hasSize(1);
+    }
+
+    private static SchemaSerde<?> total(String type) {
+        var file = (ProtobufSchema)
+                SchemaType.PROTOBUF.parse("syntax = 'proto3'; message Total { " + type + " cents = 1; }", Map.of());
+        return (SchemaSerde<?>) SchemaSerdes.protobuf(file.message("Total"));
+    }
+
+    @Test
+    void aJsonTreeKeepsAllDigits() {
+        Serde<JsonNode> trees = inMemory(SchemaSerdes.json("{}"));
+
+        assertThat(convert(new DecimalNode(new BigDecimal("12345678901234567.890")), trees, trees))
+                .hasToString("12345678901234567.890");
     }
 
     @Test

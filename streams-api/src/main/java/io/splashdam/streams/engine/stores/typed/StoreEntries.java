@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.stores.typed;
 
 import io.splashdam.streams.engine.serde.UnreadableState;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.StateStoreContext;
@@ -125,6 +126,9 @@ public final class StoreEntries<K, V> {
         try {
             return serializer.apply(object);
         } catch (RetriableException e) {
+            if (Profile.isKafkaStreams()) {
+                throw e;
+            }
             // A function that writes to the store could have thrown the same exception.
             throw new SerializationException(
                     "Store " + store.name() + " cannot write an entry now: " + e.getMessage(), e);
