@@ -276,6 +276,19 @@ class SchemaTopologiesIT {
     }
 
     @Test
+    void aTableWithSchemasInItsKeysDoesNotReuseItsInput() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("names", Materialized.as("rows", SchemaSerdes.avro(V1.Total.class), TEXT));
+        var settings = new Properties();
+        settings.putAll(
+                Map.of("application.id", "shop", "state.dir", state.toString(), "topology.optimization", "all"));
+
+        try (var app = new KafkaStreams(builder.build(settings), new StreamsConfig(settings), Embedded.on(splashdam))) {
+            assertThatThrownBy(app::start).hasMessageContainingAll("store rows", "reuse.ktable.source.topics");
+        }
+    }
+
+    @Test
     void aGlobalTableIsFilledAgainWithANewSchemaOfKeys() throws Exception {
         try (var writer = TopicWriter.of(splashdam, "names", SchemaSerdes.avro(V1.Total.class), TEXT)) {
             writer.write(new V1.Total(1), "one", 0);

@@ -78,6 +78,12 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         String storedName = names.storedName(store.name());
         StoreDefinition before = stored.definition(storedName);
         boolean isFromInput = store.has(StoreDefinition.CHANGELOG, StoreDefinition.INPUT);
+        if (isFromInput && store.schemas().stream().anyMatch(StoreSchemas::isOfKeys)) {
+            // A restore copies the keys of the producers, which may contain another id than those of the store.
+            String problem = "has keys with a schema, and would lose rows if its input were its changelog. Leave"
+                    + " reuse.ktable.source.topics out of topology.optimization";
+            return change(store, StateChange.Outcome.CHANGED, problem, "");
+        }
         boolean hasChangelog = stored.changelogs().contains(storedName);
         List<String> changes = before.isKnown()
                 ? store.definition()
