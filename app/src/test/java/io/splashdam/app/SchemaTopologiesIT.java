@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.StringValue;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.schemas.serde.Default;
+import io.splashdam.schemas.serde.SchemaSerde;
 import io.splashdam.schemas.serde.SchemaSerdes;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
@@ -285,6 +290,36 @@ class SchemaTopologiesIT {
 
         try (var app = new KafkaStreams(builder.build(settings), new StreamsConfig(settings), Embedded.on(splashdam))) {
             assertThatThrownBy(app::start).hasMessageContainingAll("store rows", "reuse.ktable.source.topics");
+        }
+    }
+
+    @Test
+    void aStoreRegistersItsSchemaButNotItsImportsWithoutAutoRegistration() {
+        Map<String, ?> settings =
+                Map.of("schema.registry.url", splashdam.schemaRegistryUrl(), "auto.register.schemas", "false");
+        var imported = FileDescriptorProto.newBuilder().setName("money.proto");
+        var file = FileDescriptorProto.newBuilder().setName("total.proto");
+        file.addMessageTypeBuilder().setName("Total");
+
+        assertThat(writeToStore(settings, file)).isNotEmpty();
+        assertThatThrownBy(() -> writeToStore(settings, file.addDependency("money.proto"), linked(imported)))
+                .hasMessageContaining("money.proto does not have this schema");
+    }
+
+    private static byte[] writeToStore(
+            Map<String, ?> settings, FileDescriptorProto.Builder file, FileDescriptor... imports) {
+        var total = linked(file, imports).findMessageTypeByName("Total");
+        return ((SchemaSerde<DynamicMessage>) SchemaSerdes.protobuf(total))
+                .forApplication(settings, false, true, () -> false)
+                .serializer()
+                .serialize("changelog", DynamicMessage.getDefaultInstance(total));
+    }
+
+    private static FileDescriptor linked(FileDescriptorProto.Builder file, FileDescriptor... imports) {
+        try {
+            return FileDescriptor.buildFrom(file.build(), imports);
+        } catch (DescriptorValidationException e) {
+            throw new AssertionError(e);
         }
     }
 

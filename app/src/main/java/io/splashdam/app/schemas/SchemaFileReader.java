@@ -29,10 +29,12 @@ final class SchemaFileReader {
             Pattern.compile("(?:^|;)\\s*import\\s+(?:public\\s+|weak\\s+)?[\"']([^\"']+)", Pattern.MULTILINE);
 
     private final SchemaType type;
+    private final Path rootFolder;
     private final List<SchemaFiles.File> files = new ArrayList<>();
     private final Set<String> begun = new HashSet<>();
 
-    private SchemaFileReader(SchemaType type) {
+    private SchemaFileReader(SchemaType type, Path rootFolder) {
+        this.rootFolder = rootFolder;
         this.type = type;
     }
 
@@ -43,7 +45,8 @@ final class SchemaFileReader {
             throw CommandFailure.usage(
                     "the format of " + file + " is unknown", "its name must end with .avsc, .proto or .json");
         }
-        var reader = new SchemaFileReader(type);
+        var reader =
+                new SchemaFileReader(type, file.toAbsolutePath().normalize().resolveSibling(""));
         reader.add("", file);
         var schema = new SchemaFiles(type, reader.files);
         try {
@@ -60,6 +63,7 @@ final class SchemaFileReader {
         for (String reference : references(text)) {
             Path found = find(reference, file.toAbsolutePath().resolveSibling(""));
             if (found != null && begun.add(reference)) {
+                requireInProject(reference, found.normalize());
                 add(reference, found);
             }
             // A file that has begun and not ended is part of a cycle.
@@ -68,6 +72,17 @@ final class SchemaFileReader {
             }
         }
         files.add(new SchemaFiles.File(name, text, imports));
+    }
+
+    /** Any JSON object is a schema, so a reference could publish a file with passwords. */
+    private void requireInProject(String reference, Path file) {
+        if (type == SchemaType.JSON
+                && !file.startsWith(rootFolder)
+                && !file.startsWith(Path.of("").toAbsolutePath())) {
+            throw CommandFailure.usage(
+                    "the $ref " + reference + " leads out of the schema's folder and the working directory",
+                    "if " + file + " is to be registered, run the command in a folder that contains it");
+        }
     }
 
     private Set<String> references(String text) {

@@ -23,7 +23,7 @@ public enum MemoryRegistry implements Registry {
     }
 
     @Override
-    public int id(String subject, SchemaFiles schema, boolean registers) {
+    public int id(String subject, SchemaFiles schema, boolean registers, boolean registersImports) {
         int id = schema.toString().hashCode() >>> 2;
         while (!SCHEMAS.computeIfAbsent(id, any -> schema).equals(schema)) {
             id++;

@@ -10,7 +10,8 @@ public interface Registry {
     /**
      * Returns the id of a schema in a subject.
      *
-     * @param registers true to add the schema and its imports to their subjects if necessary
+     * @param registers true to add the schema to its subject if necessary
+     * @param registersImports the same for the files that it imports
      */
-    int id(String subject, SchemaFiles schema, boolean registers);
+    int id(String subject, SchemaFiles schema, boolean registers, boolean registersImports);
 }

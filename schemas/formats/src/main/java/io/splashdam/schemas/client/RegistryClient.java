@@ -105,8 +105,8 @@ public final class RegistryClient implements Registry {
     }
 
     @Override
-    public int id(String subject, SchemaFiles schema, boolean registers) {
-        return version(subject, request(schema, registers), registers).id();
+    public int id(String subject, SchemaFiles schema, boolean registers, boolean registersImports) {
+        return version(subject, request(schema, registersImports), registers).id();
     }
 
     /** Returns the version of a subject that has the schema of a {@link #request}. */

@@ -48,8 +48,7 @@ final class Session {
         this.registry = registry(settings, isClosing);
         this.isKey = isKey;
         this.owner = isInternal ? Objects.toString(settings.get("application.id"), "test") : null;
-        this.registers = isInternal
-                || !settings.containsKey(REGISTERS)
+        this.registers = !settings.containsKey(REGISTERS)
                 || (Boolean) ConfigDef.parseType(REGISTERS, settings.get(REGISTERS), ConfigDef.Type.BOOLEAN);
         String setting = side() + ".subject.name.strategy";
         this.strategy = Objects.toString(settings.get(setting), "TopicNameStrategy")
@@ -86,8 +85,10 @@ final class Session {
     }
 
     int id(@Nullable String topic, Binding binding) {
+        // Internal subjects belong to the application, but those of their imports are shared.
         return ids.get(
-                new Use(topic, binding), any -> registry.id(subject(topic, binding), binding.schema(), registers));
+                new Use(topic, binding),
+                any -> registry.id(subject(topic, binding), binding.schema(), registers || owner != null, registers));
     }
 
     private String subject(@Nullable String topic, Binding binding) {
