@@ -11,8 +11,6 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.CodecSerde;
-import io.splashdam.streams.engine.serde.RegistrySerde;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Joins a row of the left table with the response of the right table. Drops the response if the left row has changed
  * since its subscription was sent. Owned by the task's thread.
  *
- * <p>In an inner join, an outdated response may be the only one that deletes a result, because most subscriptions get no
- * response without a match. Kafka Streams then keeps the result. This class asks again for the current row.
+ * <p>Kafka Streams relies on a newer response, which may never come. In an inner join, most subscriptions get no response
+ * without a match. And a new version of the application may serialize an unchanged row differently, for example with an
+ * added field, so that every response looks outdated. In both cases, this class subscribes the current row again.
  */
 public final class ResponseJoin implements Operator {
     private final Output output;
@@ -31,10 +30,6 @@ public final class ResponseJoin implements Operator {
     private final Codec<?> foreignValueSerde;
     private final ForeignKeyJoin join;
     private final SubscriptionRetries retries;
-
-    /** An added field changes the hash of a row that has not changed, so no other response may follow an outdated one. */
-    private final boolean mayHaveEvolved;
-
     private final ByteSink bytes = new ByteSink(256);
 
     private ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
@@ -44,7 +39,6 @@ public final class ResponseJoin implements Operator {
         this.valueSerde = join.leftValueCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
         this.join = join;
-        this.mayHaveEvolved = valueSerde.format() instanceof CodecSerde || RegistrySerde.of(valueSerde) != null;
         this.retries = SubscriptionRetries.of(context, join);
     }
 
@@ -60,7 +54,8 @@ public final class ResponseJoin implements Operator {
         }
         TableView.Found found = table.findLatest(in.key());
         Field left = found.value();
-        if (Objects.equals(SubscriptionSender.hash(left, valueSerde, bytes), response.hash())) {
+        ValueHash hash = SubscriptionSender.hash(left, valueSerde, bytes);
+        if (Objects.equals(hash, response.hash())) {
             retries.end(in);
             output.forward(in.withValue(joined(in.key().get(), left.get(), response.foreignValue())));
         } else {
@@ -68,7 +63,7 @@ public final class ResponseJoin implements Operator {
             retries.onOutdatedResponse(in);
             if (!join.isLeft() && response.foreignValue() == null) {
                 retryOrDelete(in, found);
-            } else if (mayHaveEvolved) {
+            } else if (hash != null && !retries.wasSent(in, hash)) {
                 retry(in, found);
             }
         }

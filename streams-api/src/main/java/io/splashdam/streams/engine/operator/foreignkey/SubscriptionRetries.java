@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.Codec;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -33,6 +34,9 @@ final class SubscriptionRetries {
     /** The keys that have had only outdated responses since their retry, the oldest first. */
     private final Set<ByteBuffer> unresolved = new LinkedHashSet<>();
 
+    /** Has the fingerprints of the last subscriptions, by the hash of their keys. A lost one costs a needless retry. */
+    private final long[] sent = new long[1 << 10];
+
     private BiConsumer<Row, @Nullable Object> sender = (row, foreignKey) -> {
         throw new IllegalStateException(
                 "Expected the sender of subscriptions in the task of their responses, but found none");
@@ -50,6 +54,18 @@ final class SubscriptionRetries {
     /** Sets the function that subscribes a row to a foreign key, with a response even if there is no match. */
     void setSender(BiConsumer<Row, @Nullable Object> sender) {
         this.sender = sender;
+    }
+
+    /** Called for each subscription of a row that exists. */
+    void onSent(byte[] key, ValueHash hash) {
+        int ofKey = Arrays.hashCode(key);
+        sent[ofKey & (sent.length - 1)] = hash.low() + ofKey;
+    }
+
+    /** Returns true if this version of a row is known to have a subscription. */
+    boolean wasSent(Row row, ValueHash hash) {
+        int ofKey = Arrays.hashCode(row.key().toArray(keySerde, bytes));
+        return sent[ofKey & (sent.length - 1)] == hash.low() + ofKey;
     }
 
     /** Sends the subscription of a row again, unless that has been done since its last change or valid response. */

@@ -113,6 +113,9 @@ public final class SubscriptionSender implements Operator {
     private void send(Row in, @Nullable Object foreignKey, Instruction instruction) {
         byte[] primaryKey = in.key().toArray(keySerde, bytes);
         ValueHash hash = hash(in.value(), valueSerde, bytes);
+        if (hash != null) {
+            retries.onSent(primaryKey, hash);
+        }
         output.forward(in.with(
                 Field.of(foreignKey), Field.of(new SubscriptionMessage(hash, instruction, primaryKey, partition))));
     }
