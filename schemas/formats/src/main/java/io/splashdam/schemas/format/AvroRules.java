@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.avro.Schema;
 import org.apache.avro.Schema.Type;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +22,21 @@ final class AvroRules extends Comparison<Schema> {
             Type.STRING, List.of(Type.BYTES),
             Type.BYTES, List.of(Type.STRING));
 
+    private static final Set<List<Type>> WIDENINGS =
+            Set.of(List.of(Type.INT, Type.LONG), List.of(Type.INT, Type.DOUBLE), List.of(Type.FLOAT, Type.DOUBLE));
+
     /** The reader's types by their aliases. {@link Schema#applyAliases} is not used, because it checks defaults. */
     private final Map<String, Schema> byAlias = new HashMap<>();
 
-    static List<String> whyCannotRead(Schema reader, Collection<Schema> namedTypesOfReader, Schema writer) {
-        AvroRules rules = new AvroRules();
+    private final boolean isExact;
+
+    private AvroRules(boolean isExact) {
+        this.isExact = isExact;
+    }
+
+    static List<String> whyCannotRead(
+            Schema reader, Collection<Schema> namedTypesOfReader, Schema writer, boolean isExact) {
+        AvroRules rules = new AvroRules(isExact);
         namedTypesOfReader.forEach(type -> type.getAliases().forEach(alias -> rules.byAlias.put(alias, type)));
         rules.follow(reader, writer, FieldPath.ROOT);
         return rules.reasons();
@@ -45,7 +56,10 @@ final class AvroRules extends Comparison<Schema> {
             return;
         }
         Schema target = reader.isUnion() ? branchFor(writer, reader) : reader;
-        if (target == null || !matches(target, writer) || !hasSameMeaning(target, writer)) {
+        if (target == null
+                || !matches(target, writer)
+                || !hasSameMeaning(target, writer)
+                || (isExact && !keepsValues(target, writer))) {
             refuseChange(path, describe(target == null ? reader : target), describe(writer));
             return;
         }
@@ -92,6 +106,13 @@ final class AvroRules extends Comparison<Schema> {
                 || (writerType.equals(readerType)
                         && number(reader, "scale") == number(writer, "scale")
                         && number(reader, "precision") >= number(writer, "precision"));
+    }
+
+    /** Avro lets a long become a timestamp or a rounded double, and a string a UUID or bytes. */
+    private static boolean keepsValues(Schema reader, Schema writer) {
+        return Objects.equals(reader.getProp("logicalType"), writer.getProp("logicalType"))
+                && (reader.getType() == writer.getType()
+                        || WIDENINGS.contains(List.of(writer.getType(), reader.getType())));
     }
 
     private static int number(Schema type, String property) {

@@ -167,8 +167,17 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public List<String> whyCannotRead(ParsedSchema writer) {
+        return compare(writer, false);
+    }
+
+    @Override
+    public List<String> whyCannotReadExactly(ParsedSchema writer) {
+        return compare(writer, true);
+    }
+
+    private List<String> compare(ParsedSchema writer, boolean isExact) {
         return writer instanceof AvroSchema other
-                ? AvroRules.whyCannotRead(schema, namedTypes.values(), other.schema)
+                ? AvroRules.whyCannotRead(schema, namedTypes.values(), other.schema, isExact)
                 : Comparison.otherFormat(this, writer);
     }
 

@@ -33,6 +33,11 @@ public interface ParsedSchema {
      */
     List<String> whyCannotRead(ParsedSchema writer);
 
+    /** Is like {@link #whyCannotRead}, but also refuses what the format allows at the price of truncated or rounded values. */
+    default List<String> whyCannotReadExactly(ParsedSchema writer) {
+        return whyCannotRead(writer);
+    }
+
     /**
      * Returns a payload as one line of JSON. The position of the buffer does not change.
      *

@@ -9,16 +9,29 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The rules for Protobuf. Messages are matched by name, and fields by number. */
 final class ProtobufRules extends Comparison<Descriptor> {
-    static List<String> whyCannotRead(FileDescriptor reader, FileDescriptor writer) {
+    private static final Set<List<Type>> WIDENINGS = Set.of(
+            List.of(Type.INT32, Type.INT64),
+            List.of(Type.UINT32, Type.INT64),
+            List.of(Type.UINT32, Type.UINT64),
+            List.of(Type.SINT32, Type.SINT64));
+
+    private final boolean isExact;
+
+    private ProtobufRules(boolean isExact) {
+        this.isExact = isExact;
+    }
+
+    static List<String> whyCannotRead(FileDescriptor reader, FileDescriptor writer, boolean isExact) {
         if (!reader.getPackage().equals(writer.getPackage())) {
             return List.of("The package is '" + writer.getPackage() + "' in the writer's schema, and '"
                     + reader.getPackage() + "' in the reader's.");
         }
-        ProtobufRules rules = new ProtobufRules();
+        ProtobufRules rules = new ProtobufRules(isExact);
         Map<String, Descriptor> known = ProtobufSymbols.messages(reader).stream()
                 .collect(Collectors.toMap(Descriptor::getFullName, message -> message));
         for (Descriptor written : ProtobufSymbols.messages(writer)) {
@@ -64,6 +77,7 @@ final class ProtobufRules extends Comparison<Descriptor> {
     private void compareField(FieldDescriptor reader, FieldDescriptor writer, FieldPath path) {
         boolean isNumber = writer.getLiteType().isPackable();
         if (encoding(reader) != encoding(writer)
+                || (isExact && !keepsValues(reader, writer))
                 || (isNumber && reader.isRepeated() != writer.isRepeated())
                 || (writer.getType() == Type.BYTES && reader.needsUtf8Check())
                 || (writer.getJavaType() == JavaType.MESSAGE && !isSameMessage(reader, writer))) {
@@ -75,6 +89,13 @@ final class ProtobufRules extends Comparison<Descriptor> {
             refuse(path.says(
                     "is required, and can have a value in the writer's schema that the reader's enum does not have"));
         }
+    }
+
+    /** Protobuf lets an int64 become an int32, and a list of strings a single one. */
+    private static boolean keepsValues(FieldDescriptor reader, FieldDescriptor writer) {
+        return reader.isRepeated() == writer.isRepeated()
+                && (reader.getType() == writer.getType()
+                        || WIDENINGS.contains(List.of(writer.getType(), reader.getType())));
     }
 
     /** Returns one type for all types that Protobuf's documentation calls compatible. */

@@ -164,8 +164,17 @@ public final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public List<String> whyCannotRead(ParsedSchema writer) {
+        return compare(writer, false);
+    }
+
+    @Override
+    public List<String> whyCannotReadExactly(ParsedSchema writer) {
+        return compare(writer, true);
+    }
+
+    private List<String> compare(ParsedSchema writer, boolean isExact) {
         return writer instanceof ProtobufSchema other
-                ? ProtobufRules.whyCannotRead(descriptor, other.descriptor)
+                ? ProtobufRules.whyCannotRead(descriptor, other.descriptor, isExact)
                 : Comparison.otherFormat(this, writer);
     }
 

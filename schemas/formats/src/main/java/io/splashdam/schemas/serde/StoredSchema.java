@@ -38,14 +38,6 @@ record StoredSchema(String name, SchemaFiles schema) {
                     : List.of("Each key contains the id of its schema, so any change of " + name
                             + " or its file would hide all entries.");
         }
-        List<String> reasons = reader.whyCannotRead(writer);
-        if (!reasons.isEmpty()) {
-            return reasons;
-        }
-        return switch (schema.type()) {
-            case AVRO -> AvroMeanings.changes(reader, writer);
-            case PROTOBUF -> ProtobufMeanings.changes(reader, writer, name);
-            case JSON -> List.of();
-        };
+        return reader.whyCannotReadExactly(writer);
     }
 }

@@ -174,7 +174,9 @@ class SchemaSerdesTest {
         assertThat(total("int64").whyCannotRead(total("int32").storedSchema(), false))
                 .isEmpty();
         assertThat(total("int32").whyCannotRead(total("int64").storedSchema(), false))
-                .containsExactly("The field Total.cents has changed from int64 to int32.");
+                .singleElement()
+                .asString()
+                .containsSubsequence("Total.cents", "int64", "int32");
         assertThat(of("avro", Double.class).whyCannotRead(of("avro", Long.class).storedSchema(), false))
                 .hasSize(1);
     }
