@@ -8,6 +8,7 @@ import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.console.HttpQuotas;
 import io.splashdam.broker.console.Request;
 import io.splashdam.broker.console.Site;
 import java.time.InstantSource;
@@ -25,13 +26,13 @@ public final class Gate {
     private final @Nullable Broker broker;
     private final AuditLog audit;
     private final Authorizer authorizer;
-    private final Quotas quotas;
+    private final HttpQuotas quotas;
 
     /** Without a broker, those who may read the metrics of the site may see everything. */
     public Gate(Site site, @Nullable Broker broker) {
         this.site = site;
         this.broker = broker;
-        quotas = new Quotas(broker == null ? null : broker.quotas());
+        quotas = new HttpQuotas(broker == null ? null : broker.quotas(), "splashdam-console");
         audit = broker == null ? new AuditLog(InstantSource.system()) : broker.audit();
         authorizer = broker == null
                 ? new Authorizer(BrokerConfig.of(Map.of()).authorizer(), () -> null, audit)

@@ -6,25 +6,22 @@ import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.console.HttpQuotas;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.quota.QuotaType;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.Locale;
 import java.util.function.Supplier;
 
 /** Represents the sender of a request. Thread-safe. */
 public final class User {
-    private static final double NS_PER_PERCENT = 1e7;
-
     private final Permissions permissions;
     private final AuditLog audit;
-    private final Quotas quotas;
+    private final HttpQuotas quotas;
     private final boolean isLocal;
     private final boolean canLogIn;
 
-    User(Permissions permissions, AuditLog audit, Quotas quotas, boolean isLocal, boolean canLogIn) {
+    User(Permissions permissions, AuditLog audit, HttpQuotas quotas, boolean isLocal, boolean canLogIn) {
         this.permissions = permissions;
         this.audit = audit;
         this.quotas = quotas;
@@ -74,7 +71,11 @@ public final class User {
 
     /** Counts an amount for a quota, or throws a {@link Refusal} if that is exceeded already. */
     public void admit(QuotaType type, double amount) {
-        quotas.admit(type, caller().user(), amount);
+        try {
+            quotas.admit(type, caller().user(), amount);
+        } catch (HttpQuotas.Exceeded e) {
+            throw refusal(e);
+        }
     }
 
     /** Counts an amount that has been used. Returns false if the quota is exceeded. */
@@ -82,19 +83,17 @@ public final class User {
         return quotas.charge(type, caller().user(), amount) == 0;
     }
 
-    /** Runs a request within {@code request_percentage}. Only processor time counts, because a request also waits. */
+    /** Runs a request within {@code request_percentage}. */
     public Page timed(Supplier<Page> request) {
-        if (quotas.find(QuotaType.REQUEST, caller().user()) == null) {
-            return request.get();
-        }
-        admit(QuotaType.REQUEST, 0);
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long startNs = threads.getCurrentThreadCpuTime();
         try {
-            return request.get();
-        } finally {
-            charge(QuotaType.REQUEST, (threads.getCurrentThreadCpuTime() - startNs) / NS_PER_PERCENT);
+            return quotas.timed(caller().user(), request);
+        } catch (HttpQuotas.Exceeded e) {
+            throw refusal(e);
         }
+    }
+
+    private static Refusal refusal(HttpQuotas.Exceeded quota) {
+        return new Refusal(Page.TOO_MANY_REQUESTS, String.valueOf(quota.getMessage()), quota.seconds);
     }
 
     /** Writes a change to the audit log, also for a user who has not logged in. */

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Holds all subjects, schemas and settings. Only {@link #replay} changes it. Owned by the holder of the lock of its {@link Replica}. */
+/** Holds all subjects, schemas and settings. Only {@link #replay} changes it, and only before its {@link Replica} shares it. */
 final class Catalog {
     /** The version number that stands for the last version of a subject. */
     static final int LATEST = -1;
@@ -51,6 +51,20 @@ final class Catalog {
 
     Catalog(Budget budget) {
         memory = budget.newLedger();
+    }
+
+    /** Creates a copy that takes over the accounting of memory. */
+    Catalog(Catalog original) {
+        memory = original.memory;
+        subjects.putAll(original.subjects);
+        schemas.putAll(original.schemas);
+        settings.putAll(original.settings);
+        digests.putAll(original.digests);
+        ids.putAll(original.ids);
+        highestId = original.highestId;
+        revision = original.revision;
+        subjects.replaceAll((subject, versions) -> new TreeMap<>(versions));
+        schemas.replaceAll((id, shared) -> new Shared(shared.schema, shared.owner, new ArrayList<>(shared.subjects)));
     }
 
     /** Applies a record of the log. Returns false if it is ignored, because its writer had not seen all changes. */

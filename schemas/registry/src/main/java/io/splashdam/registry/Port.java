@@ -7,6 +7,7 @@ import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.HttpHandler;
+import io.splashdam.broker.console.HttpQuotas;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
 import java.security.MessageDigest;
@@ -17,7 +18,7 @@ import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /** Admits the requests of the registry's port as the console does (ADR 108), and gives every error Confluent's form. Thread-safe. */
-record Port(Broker broker, HttpGuard guard, Routes routes, String token) implements HttpHandler {
+record Port(Broker broker, HttpGuard guard, HttpQuotas quotas, Routes routes, String token) implements HttpHandler {
     private static final String CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 
     @Override
@@ -37,7 +38,12 @@ record Port(Broker broker, HttpGuard guard, Routes routes, String token) impleme
                 ? "application/json"
                 : CONTENT_TYPE;
         try {
-            return new Page(Page.OK, type, routes.respond(request, admit(request)), null, 0);
+            Access access = admit(request);
+            String body = quotas.timed(access.permissions().caller().user(), () -> routes.respond(request, access));
+            return new Page(Page.OK, type, body, null, 0);
+        } catch (HttpQuotas.Exceeded e) {
+            return page(new Refusal(Page.TOO_MANY_REQUESTS, String.valueOf(e.getMessage())), type)
+                    .withRetryAfter(e.seconds);
         } catch (Refusal refusal) {
             return page(refusal, type);
         }

@@ -8,6 +8,7 @@ import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.ConsolePort;
+import io.splashdam.broker.console.HttpQuotas;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -26,7 +27,8 @@ public final class Registries implements SchemaRegistryFactory {
                 new Replica(new TopicLog(broker.client()), catalog, broker.clock(), LOG_TIMEOUT_MS, LOG_BACKOFF_MS);
         HttpGuard guard = HttpGuard.of(broker.config()).withHosts(List.of(address.host()));
         String token = UUID.randomUUID().toString();
-        var port = new Port(broker, guard, new Routes(replica), token);
+        var port = new Port(
+                broker, guard, new HttpQuotas(broker.quotas(), "splashdam-schemas"), new Routes(replica), token);
         var server = ConsolePort.serve(ConsolePort.address(address), ConsoleConfig.OF_APPLICATIONS, port);
         if (broker.image().topic(ClusterImage.SCHEMAS_TOPIC) != null) {
             var loader = new Thread(() -> load(replica), "splashdam-schemas-load");

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * the revision on which it was decided. If two nodes write for the same revision, all nodes apply the first record and
  * ignore the second, whose writer decides again. A repeated or delayed append is ignored for the same reason.
  *
- * <p>Thread-safe. Nobody waits for the log while holding the lock of the catalog.
+ * <p>Thread-safe. Replay changes a copy of the catalog, so a slow query delays neither replay nor other queries.
  */
 final class Replica {
     /** The key of each record is this prefix and the version of the format. Other records are skipped. */
@@ -37,18 +37,17 @@ final class Replica {
     private static final RepeatLog errors = RepeatLog.of(Replica.class);
 
     private final SchemaLog log;
-    private final Catalog catalog;
     private final InstantSource clock;
     private final long timeoutNs;
     private final long backoffNs;
-    private final Lock catalogLock = new ReentrantLock(true);
 
     /** A second writer of the same node would only write a record that is ignored. */
     private final Lock writerLock = new ReentrantLock(true);
 
     private volatile boolean isClosed;
+    private volatile Catalog catalog;
 
-    /** The next offset to replay. It is changed with the lock of the catalog. */
+    /** The next offset to replay. It is changed after the catalog. */
     private volatile long position;
 
     /** The value of the record that this node is writing. Replay sets it to null when it applies that record. */
@@ -69,12 +68,7 @@ final class Replica {
 
     /** Runs a query on what this node knows, which may be outdated. */
     <R extends @Nullable Object> R peek(Function<Catalog, R> query) {
-        catalogLock.lock();
-        try {
-            return query.apply(catalog);
-        } finally {
-            catalogLock.unlock();
-        }
+        return query.apply(catalog);
     }
 
     /** Runs a query that sees all changes which any node has acknowledged. */
@@ -90,12 +84,17 @@ final class Replica {
         writerLock.lock();
         try {
             while (true) {
-                Decision<R> decision = peek(current -> propose(owner, decide.apply(current)));
-                byte[] value = proposal;
-                if (value != null) {
-                    requireTime(deadlineNs, "too many changes are waiting");
-                    readUpTo(repeat(deadlineNs, () -> log.append(batchOf(value))) + 1, deadlineNs);
+                Catalog current = catalog;
+                Decision<R> decision = decide.apply(current);
+                Change change = decision.change();
+                if (change == null) {
+                    return decision;
                 }
+                current.admit(change, owner);
+                requireTime(deadlineNs, "too many changes are waiting");
+                byte[] value = Json.bytes(new Change.Entry(current.revision(), owner.id(), change));
+                proposal = value;
+                readUpTo(repeat(deadlineNs, () -> log.append(batchOf(value))) + 1, deadlineNs);
                 if (proposal == null) {
                     return decision;
                 }
@@ -103,16 +102,6 @@ final class Replica {
         } finally {
             writerLock.unlock();
         }
-    }
-
-    private <R> Decision<R> propose(Owner owner, Decision<R> decision) {
-        Change change = decision.change();
-        proposal = null;
-        if (change != null) {
-            catalog.admit(change, owner);
-            proposal = Json.bytes(new Change.Entry(catalog.revision(), owner.id(), change));
-        }
-        return decision;
     }
 
     private ByteBuffer batchOf(byte[] value) {
@@ -149,24 +138,29 @@ final class Replica {
     }
 
     /** Returns the new position. Another thread may have replayed the same batches meanwhile. */
-    private long replay(ByteBuffer batches) {
-        return peek(unused -> {
-            var batch = new BatchView();
-            var cursor = new RecordCursor();
+    private synchronized long replay(ByteBuffer batches) {
+        var next = new Catalog(catalog);
+        long end = position;
+        var batch = new BatchView();
+        var cursor = new RecordCursor();
+        try {
             for (int at = batches.position(); batch.wrap(batches, at).isComplete(); at += batch.sizeBytes()) {
-                if (batch.nextOffset() > position) {
+                if (batch.nextOffset() > end) {
                     cursor.open(batch);
                     while (cursor.next()) {
-                        replay(cursor.record());
+                        replay(cursor.record(), next);
                     }
-                    position = batch.nextOffset();
+                    end = batch.nextOffset();
                 }
             }
-            return position;
-        });
+        } finally {
+            catalog = next;
+            position = end;
+        }
+        return end;
     }
 
-    private void replay(RecordView record) {
+    private void replay(RecordView record, Catalog next) {
         byte[] keyBytes = record.keyCopy();
         String key = keyBytes == null ? "" : new String(keyBytes, UTF_8);
         byte[] value = record.valueCopy();
@@ -181,15 +175,15 @@ final class Replica {
             errors.error("{}", message);
             throw new Refusal(Refusal.UNREADABLE_LOG, message);
         }
-        if (entry.revision() > catalog.revision()) {
+        if (entry.revision() > next.revision()) {
             errors.error(
                     "{}",
                     EventLine.of("schemas.lost")
-                            .with("changes", entry.revision() - catalog.revision())
+                            .with("changes", entry.revision() - next.revision())
                             .with("offset", record.offset())
                             .with("remedy", "import the missing schemas with their ids, for example from a backup"));
         }
-        if (catalog.replay(entry) && Arrays.equals(value, proposal)) {
+        if (next.replay(entry) && Arrays.equals(value, proposal)) {
             proposal = null;
         }
     }

@@ -10,8 +10,11 @@ import io.splashdam.schemas.format.SchemaType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Routes {
     private final Replica replica;
     private final List<Route> routes = new ArrayList<>();
+
+    /** Parsed schemas are large, so only one request has any. */
+    private final Lock parserLock = new ReentrantLock(true);
 
     private record Route(String method, List<String> pattern, Function<Call, Object> handler) {
         boolean matches(List<String> path) {
@@ -69,7 +75,7 @@ final class Routes {
         delete("subjects/{subject}", (call, deletion) -> deletion.ofSubject());
         query("subjects/{subject}/versions", Routes::versionNumbers);
         add("POST", "subjects/{subject}/versions", this::register);
-        query("subjects/{subject}/versions/{version}", Routes::schemaOfVersion);
+        query("subjects/{subject}/versions/{version}", this::schemaOfVersion);
         query(
                 "subjects/{subject}/versions/{version}/schema",
                 (call, catalog) -> schemaOfVersion(call, catalog).schema());
@@ -161,13 +167,22 @@ final class Routes {
         return made.response();
     }
 
+    private <R extends @Nullable Object> R parsing(Supplier<R> work) {
+        parserLock.lock();
+        try {
+            return work.get();
+        } finally {
+            parserLock.unlock();
+        }
+    }
+
     private Object register(Call call) {
         Submission submitted = call.submission();
         Runnable authorize = submitted.id() == 0
                 ? () -> call.access().requireRegister(submitted.subject())
                 : call.access()::requireAdministrator;
         Registration.Registered result =
-                change(call, catalog -> new Registration(catalog, submitted).register(authorize));
+                change(call, catalog -> parsing(() -> new Registration(catalog, submitted).register(authorize)));
         // Old clients may fail on any other field than the id.
         boolean isTolerant = call.request().headers().apply("Confluent-Accept-Unknown-Properties") != null;
         return isTolerant ? result : Map.of("id", result.id());
@@ -177,7 +192,7 @@ final class Routes {
         Submission submitted = call.submission();
         return replica.read(catalog -> {
             catalog.requireVersions(submitted.subject(), call.isSet("deleted"));
-            Version found = new Registration(catalog, submitted).find(call.isSet("deleted"));
+            Version found = parsing(() -> new Registration(catalog, submitted).find(call.isSet("deleted")));
             if (found == null) {
                 throw new Refusal(Refusal.UNKNOWN_SCHEMA, "Schema not found in '" + submitted.subject() + "'.");
             }
@@ -187,14 +202,14 @@ final class Routes {
 
     private Object check(Call call) {
         Submission submitted = call.submission();
-        List<String> reasons = replica.read(catalog -> {
+        List<String> reasons = replica.read(catalog -> parsing(() -> {
             var registration = new Registration(catalog, submitted);
             if (call.pattern().contains("{version}")) {
                 return registration.incompatibilities(
                         catalog.requireVersion(submitted.subject(), call.version(), false));
             }
             return registration.find(false) == null ? registration.incompatibilities() : List.of();
-        });
+        }));
         return call.isSet("verbose")
                 ? Map.of("is_compatible", reasons.isEmpty(), "messages", reasons)
                 : Map.of("is_compatible", reasons.isEmpty());
@@ -255,7 +270,7 @@ final class Routes {
                 .map(Version::number));
     }
 
-    private static SchemaResponse schemaOfVersion(Call call, Catalog catalog) {
+    private SchemaResponse schemaOfVersion(Call call, Catalog catalog) {
         Version version = catalog.requireVersion(call.subject(), call.version(), call.isSet("deleted"));
         return response(call, catalog, version.schema(), version);
     }
@@ -268,14 +283,17 @@ final class Routes {
                 .sorted());
     }
 
-    private static SchemaResponse response(Call call, Catalog catalog, Schema schema, @Nullable Version version) {
+    private SchemaResponse response(Call call, Catalog catalog, Schema schema, @Nullable Version version) {
         String format = call.parameter("format");
         if (format.equals("resolved") && !schema.references().isEmpty()) {
             throw new Refusal(
                     Page.BAD_REQUEST, "The parameter format=resolved is not supported; fetch the references.");
         }
         boolean isSerialized = format.equals("serialized") && schema.type() == SchemaType.PROTOBUF;
-        return response(schema, isSerialized ? new Parser(catalog).parse(schema).serialized() : schema.text(), version);
+        return response(
+                schema,
+                isSerialized ? parsing(() -> new Parser(catalog).parse(schema).serialized()) : schema.text(),
+                version);
     }
 
     private static SchemaResponse response(Schema schema, String text, @Nullable Version version) {

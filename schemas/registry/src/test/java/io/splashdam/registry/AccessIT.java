@@ -3,9 +3,12 @@ package io.splashdam.registry;
 import static io.splashdam.registry.Rest.avro;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
+import io.splashdam.broker.cluster.security.QuotaEntity;
+import io.splashdam.broker.quota.QuotaType;
 import io.splashdam.server.tls.CertificateAuthority;
 import java.net.Socket;
 import java.net.http.HttpClient;
@@ -52,7 +55,8 @@ class AccessIT {
                 "ssl.keystore.location",
                 Files.writeString(directory.resolve("node.pem"), pem).toString());
         splashdam = Splashdam.inMemory(settings);
-        List.of("admin", "writer", "reader").forEach(user -> SecurityFixtures.addUser(splashdam.broker(), user));
+        List.of("admin", "writer", "reader", "greedy")
+                .forEach(user -> SecurityFixtures.addUser(splashdam.broker(), user));
         SecurityFixtures.addAcls(
                 splashdam.broker(),
                 "ALLOW admin ALTER CLUSTER",
@@ -93,6 +97,17 @@ class AccessIT {
         withLogin("admin:wrong").get("/schemas/types").isRefused(401);
         assertThat(anonymous.get("/").response().headers().firstValue("WWW-Authenticate"))
                 .isPresent();
+    }
+
+    @Test
+    void processorTimeObeysTheQuotaOfItsUser() {
+        SecurityFixtures.setQuota(splashdam.broker(), new QuotaEntity("greedy", null, null), QuotaType.REQUEST, 1e-6);
+
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> as("greedy").get("/subjects").response().statusCode() != 200);
+
+        as("greedy").get("/subjects").isRefused(429, "request_percentage");
+        as("reader").get("/subjects").json();
     }
 
     @Test

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -243,6 +245,23 @@ class WritersSimulationTest {
         assertThatThrownBy(() -> node.read(Catalog::subjects))
                 .hasMessageContaining("no leader")
                 .matches(e -> ((Refusal) e).status() == 503);
+    }
+
+    @Test
+    void aRunningQueryNeitherDelaysNorSeesAChange() {
+        Replica node = newNode();
+        register(node, "a", Rest.avro("a"));
+
+        int seen = node.read(catalog -> {
+            CompletableFuture.runAsync(() -> register(node, "a", Rest.avro("a", "b?")))
+                    .orTimeout(1, TimeUnit.MINUTES)
+                    .join();
+            return catalog.versions("a", true).size();
+        });
+
+        assertThat(seen).isEqualTo(1);
+        assertThat(node.<Integer>peek(catalog -> catalog.versions("a", true).size()))
+                .isEqualTo(2);
     }
 
     @Test
