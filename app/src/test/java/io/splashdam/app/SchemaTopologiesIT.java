@@ -1,5 +1,6 @@
 package io.splashdam.app;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -12,6 +13,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.StringValue;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.schemas.serde.AvroSerde;
 import io.splashdam.schemas.serde.Default;
 import io.splashdam.schemas.serde.SchemaSerde;
 import io.splashdam.schemas.serde.SchemaSerdes;
@@ -26,6 +28,7 @@ import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
 import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
@@ -39,7 +42,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -280,6 +285,86 @@ class SchemaTopologiesIT {
         assertThat(TopicReader.latest(splashdam, "totals", TEXT, TEXT)).isEqualTo(Map.of("row", "new"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aForeignKeyJoinUpdatesRowsThatAnySerdeWritesDifferently(boolean isLeft) throws Exception {
+        Function<String, Serde<String>> version = prefix -> Serdes.serdeFrom(
+                (topic, row) -> row == null ? null : (prefix + row).getBytes(UTF_8),
+                (topic, bytes) -> bytes == null ? null : new String(bytes, UTF_8).substring(1));
+        write("orders", version.apply("1"), "row", "unchanged");
+        write("names", TEXT, "n", "old");
+        run(join(version.apply("1"), isLeft), Map.of());
+        write("names", TEXT, "n", "new");
+
+        run(join(version.apply("2"), isLeft), Map.of());
+
+        assertThat(TopicReader.latest(splashdam, "totals", TEXT, TEXT)).isEqualTo(Map.of("row", "new"));
+    }
+
+    private static StreamsBuilder counts(boolean repartitions) {
+        StreamsBuilder builder = new StreamsBuilder();
+        Serde<V2.Total> keys = SchemaSerdes.avro(V2.Total.class);
+        KStream<V2.Total, String> input = builder.stream("names", Consumed.with(keys, TEXT));
+        input.to("orders", Produced.with(keys, TEXT));
+        (repartitions ? input.repartition(Repartitioned.with(keys, TEXT)) : input)
+                .groupByKey()
+                .count()
+                .toStream()
+                .to("totals", Produced.with(keys, Serdes.Long()));
+        return builder;
+    }
+
+    @Test
+    void keysOfAnotherSchemaReachAStoreOnlyThroughARepartitioning() throws Exception {
+        Serde<V2.Total> keys = SchemaSerdes.avro(V2.Total.class);
+        try (var earlier = TopicWriter.of(splashdam, "names", SchemaSerdes.avro(V1.Total.class), TEXT);
+                var later = TopicWriter.of(splashdam, "names", keys, TEXT)) {
+            for (long key = 0; key < 20; key++) {
+                earlier.write(new V1.Total(key), "", 0);
+                later.write(new V2.Total(key, "EUR"), "", 0);
+            }
+        }
+
+        try (KafkaStreams app = app(counts(false), Map.of())) {
+            app.start();
+            assertThat(app.await(KafkaStreams.State.ERROR, LIMIT)).isTrue();
+            assertThat(app.failure()).hasMessageContainingAll("names", "repartition()");
+        }
+        run(counts(true), Map.of("application.id", "repartitions"));
+
+        assertThat(TopicReader.latest(splashdam, "totals", keys, Serdes.Long()).values())
+                .hasSize(20)
+                .containsOnly(2L);
+        assertThat(TopicReader.latest(splashdam, "orders", Serdes.Bytes(), TEXT))
+                .hasSize(20);
+    }
+
+    @Test
+    void stateMovesOnlyToARegistryWithItsIds() throws Exception {
+        order("ada", 1);
+        run(first(), Map.of());
+        order("ada", 10);
+        try (Splashdam other = broker();
+                Splashdam imported = broker()) {
+            for (Class<?> type : List.of(Long.class, Double.class, Boolean.class)) {
+                try (var serde = (SchemaSerde<?>) SchemaSerdes.avro(type)) {
+                    var settings = Map.of("schema.registry.url", other.schemaRegistryUrl());
+                    ((SchemaSerde<?>) serde.forApplication(settings, false, true, null)).register();
+                }
+            }
+            assertThatThrownBy(() -> run(first(), Map.of("schema.registry.url", other.schemaRegistryUrl())))
+                    .hasMessageContainingAll("store totals", "no such id, or another schema", "--import");
+            assertThatThrownBy(() -> run(first(), Map.of("schema.registry.url", imported.schemaRegistryUrl())))
+                    .hasMessageContaining("--import");
+
+            CommandRun.of(
+                    "schemas", "--import", splashdam.schemaRegistryUrl(), "--schemas", imported.schemaRegistryUrl());
+            run(first(), Map.of("schema.registry.url", imported.schemaRegistryUrl()));
+        }
+
+        assertThat(results()).isEqualTo(Map.of("ada", 11L));
+    }
+
     @Test
     void aTableWithSchemasInItsKeysDoesNotReuseItsInput() {
         StreamsBuilder builder = new StreamsBuilder();
@@ -378,34 +463,47 @@ class SchemaTopologiesIT {
         assertThat(deadLetters()).containsExactly(unknown);
     }
 
+    /** A generic serde registers its schema with the first entry, and not at the start. */
+    private static StreamsBuilder generic() {
+        var values = new AvroSerde<Long>();
+        return totals(NAMES, name -> name, values, sum -> sum, sum -> sum);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"GET /schemas/ids", "POST /subjects/shop-Total", "POST /subjects/totals-key"})
+    @ValueSource(strings = {"GET /schemas/ids", "POST /subjects/shop-long", "POST /subjects/totals-key"})
     void anApplicationStopsWithoutLossIfTheRegistryStaysAway(String failing) throws Exception {
-        order("ada", 1);
         try (var proxy = new RegistryProxy(splashdam.schemaRegistryUrl());
-                KafkaStreams app = app(first(), skipping(proxy.url(), 1))) {
-            proxy.status = request -> request.startsWith(failing) ? 503 : RegistryProxy.PASS;
+                KafkaStreams app = app(generic(), skipping(proxy.url(), 1))) {
             app.start();
+            proxy.status = request -> request.startsWith(failing) ? 503 : RegistryProxy.PASS;
+            order("ada", 1);
             assertThat(app.await(KafkaStreams.State.ERROR, LIMIT)).isTrue();
             assertThat(app.failure()).hasMessageContaining("status 503");
         }
 
-        run(first(), Map.of());
+        run(generic(), Map.of());
 
         assertThat(results()).isEqualTo(Map.of("ada", 1L));
         assertThat(deadLetters()).isEmpty();
     }
 
-    @Test
-    void closingEndsTheWaitForTheRegistry() throws Exception {
-        order("ada", 1);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void closingEndsTheWaitForTheRegistry(boolean isAwayAtTheStart) throws Exception {
         try (var proxy = new RegistryProxy(splashdam.schemaRegistryUrl());
                 KafkaStreams app = app(first(), skipping(proxy.url(), Long.MAX_VALUE))) {
-            proxy.status = request -> 503;
-            app.start();
+            proxy.status =
+                    request -> isAwayAtTheStart || app.state() != KafkaStreams.State.CREATED ? 503 : RegistryProxy.PASS;
+            var start = CompletableFuture.supplyAsync(() -> Optional.ofNullable(catchThrowable(app::start)));
+            order("ada", 1);
             await().atMost(LIMIT).until(() -> proxy.failures.get() > 1);
 
             assertThat(app.close(LIMIT)).isTrue();
+
+            assertThat(start.get()
+                            .filter(failure -> failure.getMessage().contains("status 503"))
+                            .isPresent())
+                    .isEqualTo(isAwayAtTheStart);
         }
         run(first(), Map.of());
         assertThat(results()).isEqualTo(Map.of("ada", 1L));

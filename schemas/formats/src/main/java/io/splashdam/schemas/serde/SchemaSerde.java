@@ -2,6 +2,7 @@ package io.splashdam.schemas.serde;
 
 import io.splashdam.schemas.client.BoundedCache;
 import io.splashdam.schemas.client.RegistryClient;
+import io.splashdam.schemas.client.RegistryRefusal;
 import io.splashdam.schemas.client.RegistryUnavailableException;
 import io.splashdam.schemas.client.WireFormat;
 import io.splashdam.schemas.format.ParsedSchema;
@@ -18,8 +19,6 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A serde in Confluent's wire format, which is its own serializer and deserializer. Null stays null. If the registry is
@@ -30,8 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deserializer<T>
         permits AvroSerde, ProtobufSerde, JsonSchemaSerde {
-    private static final Logger log = LoggerFactory.getLogger(SchemaSerde.class);
-
     private final Format format;
     private final BoundedCache<Object, Binding> bindings = new BoundedCache<>();
 
@@ -112,15 +109,11 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
         if (binding == null) {
             return format.genericReader(writer);
         }
-        if (isOfApplication
-                && known.isKey
-                && !binding.schema().parse().identity().equals(writer.identity())) {
-            log.warn(
-                    "Keys of {} have schema {}, which is not that of the application's {}. The id decides about the partition, so"
-                            + " equal keys may be in different tasks; call repartition() before joins and aggregations",
-                    topic,
-                    id,
-                    binding.name());
+        if (known.isKeyOfState() && !binding.schema().parse().identity().equals(writer.identity())) {
+            throw new SerializationException("it is not the schema of " + binding.name() + " in this application. The"
+                    + " id is part of a key and selects its partition, so equal keys may be in different tasks. Read "
+                    + topic
+                    + " as a stream and call repartition() before operators with state, or use the producers' schema");
         }
         return binding.readers().apply(writer);
     }
@@ -180,6 +173,25 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
     public List<String> whyCannotRead(String storedSchema, boolean isOfKeys) {
         return new StoredSchema(Objects.requireNonNull(fixed))
                 .whyCannotRead(StoredSchema.parse(storedSchema), isOfKeys);
+    }
+
+    /** Registers the schema of a store, and returns a word for {@link #hasRegistration}. */
+    public String register() {
+        return registration(session().id(null, Objects.requireNonNull(fixed)));
+    }
+
+    /** Returns true if an id still stands for the same schema. Takes a result of {@link #register} of any serde. */
+    public boolean hasRegistration(String registration) {
+        try {
+            return registration.equals(registration(Integer.parseInt(registration.replaceFirst(":.*", ""))));
+        } catch (RegistryRefusal e) {
+            return false;
+        }
+    }
+
+    private String registration(int id) {
+        return id + ":"
+                + Integer.toHexString(session().registry.schema(id).identity().hashCode());
     }
 
     /** Returns a test for the values that can stand for their bytes (ADR 109), or null if values may be mutable. */

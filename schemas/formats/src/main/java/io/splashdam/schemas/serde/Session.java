@@ -19,10 +19,10 @@ final class Session {
     private static final String REGISTERS = "auto.register.schemas";
 
     final Registry registry;
-    final boolean isKey;
     final BoundedCache<Integer, Binding.Reader> readers = new BoundedCache<>();
 
     private final BoundedCache<Use, Integer> ids = new BoundedCache<>();
+    private final boolean isKey;
     private final String strategy;
     private final boolean registers;
 
@@ -78,6 +78,10 @@ final class Session {
 
     static boolean isInMemory(Map<String, ?> settings) {
         return String.valueOf(settings.get(RegistryClient.URL)).startsWith("mock://");
+    }
+
+    boolean isKeyOfState() {
+        return isKey && owner != null;
     }
 
     private String side() {

@@ -507,6 +507,8 @@ public final class Lifecycle {
 
     /** Commits and stops all threads. Returns false if they have not ended in time. */
     public boolean close(Duration timeout, boolean leavesGroup) {
+        // A start that waits for the schema registry holds the lock.
+        context.settings().serdes().registry().close();
         AppThreads running = beginShutdown();
         if (running != null) {
             if (!leavesGroup) {
@@ -529,7 +531,6 @@ public final class Lifecycle {
     /** Returns the threads that have to be closed, or null if the application has ended. */
     private synchronized @Nullable AppThreads beginShutdown() {
         isClosed = true;
-        context.settings().serdes().registry().close();
         leaveConsoleIfClosed();
         if (state() == State.CREATED) {
             moveTo(State.NOT_RUNNING);

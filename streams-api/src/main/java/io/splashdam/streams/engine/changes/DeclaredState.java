@@ -208,10 +208,11 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
     }
 
     private static List<StoreSchemas> schemas(StoreSerdes serdes, DefaultSerdes defaults) {
+        Serde<?> keys = serdes.key() != null ? serdes.key() : defaults.key();
+        Serde<?> values = serdes.value() != null ? serdes.value() : defaults.value();
         return Stream.concat(
-                        StoreSchemas.of(StoreDefinition.KEYS, serdes.key() != null ? serdes.key() : defaults.key()),
-                        StoreSchemas.of(
-                                StoreDefinition.VALUES, serdes.value() != null ? serdes.value() : defaults.value()))
+                        StoreSchemas.of(StoreDefinition.KEYS, keys, defaults.registry()),
+                        StoreSchemas.of(StoreDefinition.VALUES, values, defaults.registry()))
                 .toList();
     }
 

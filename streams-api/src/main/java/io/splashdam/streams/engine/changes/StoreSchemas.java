@@ -1,28 +1,37 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.serde.RegistryBinding;
+import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.engine.serde.RegistrySerde;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the schema of a store's keys or values with all schemas that its entries may have. The definition of the
  * store lists their ids. Each schema is a separate entry of {@link StoreDefinitions}, so that no record grows with them.
+ * The definition also lists the ids that the registry has given to the schemas, because the entries contain these ids.
  *
  * @param side {@link StoreDefinition#KEYS} or {@link StoreDefinition#VALUES}
  */
 record StoreSchemas(String side, RegistrySerde serde) {
     private static final String TEXT = "schema";
+    private static final String SCHEMAS = ".schemas";
+    private static final String REGISTRATIONS = ".registrations";
 
     /** Returns nothing if the serde has no fixed schema. */
-    static Stream<StoreSchemas> of(String side, @Nullable Serde<?> serde) {
-        RegistrySerde found = RegistrySerde.of(serde);
+    static Stream<StoreSchemas> of(String side, @Nullable Serde<?> serde, RegistryBinding registry) {
+        Role role = side.equals(StoreDefinition.KEYS) ? Role.KEY : Role.VALUE;
+        RegistrySerde found = serde == null ? null : RegistrySerde.of(registry.bind(serde, role));
         return found == null || found.storedSchema().isEmpty()
                 ? Stream.empty()
                 : Stream.of(new StoreSchemas(side, found));
@@ -44,8 +53,13 @@ record StoreSchemas(String side, RegistrySerde serde) {
 
     /** Returns the change in words, or nothing if all entries can be used. */
     Stream<String> change(StoreDefinition before, Map<String, StoreDefinition> schemas) {
-        String reasons = ids(before)
-                .flatMap(id -> reasons(id, schemas).stream())
+        Stream<String> lost = list(before, REGISTRATIONS)
+                .filter(each -> !isRegistered(each))
+                .map(
+                        each -> "The entries refer to schema " + each.replaceFirst(":.*", "")
+                                + ", but the registry has no"
+                                + " such id, or another schema for it. Import the earlier registry with splashdam schemas --import.");
+        String reasons = Stream.concat(list(before, SCHEMAS).flatMap(id -> reasons(id, schemas).stream()), lost)
                 .distinct()
                 .collect(Collectors.joining(" "));
         return reasons.isEmpty() ? Stream.empty() : Stream.of("schema of " + side + " (" + reasons + ")");
@@ -53,8 +67,27 @@ record StoreSchemas(String side, RegistrySerde serde) {
 
     /** Adds the present schema to the earlier ones. Those that it cannot read have been given up, or have no entries. */
     StoreDefinition record(StoreDefinition now, StoreDefinition before, Map<String, StoreDefinition> schemas) {
-        Stream<String> kept = ids(before).filter(id -> reasons(id, schemas).isEmpty());
-        return now.with(field(), Stream.concat(kept, Stream.of(id())).distinct().collect(Collectors.joining(",")));
+        Stream<String> readable =
+                list(before, SCHEMAS).filter(id -> reasons(id, schemas).isEmpty());
+        Stream<String> registered = list(before, REGISTRATIONS).filter(this::isRegistered);
+        return now.with(side + SCHEMAS, joined(readable, id()))
+                .with(side + REGISTRATIONS, joined(registered, ask(serde::register)));
+    }
+
+    private boolean isRegistered(String registration) {
+        return ask(() -> serde.hasRegistration(registration));
+    }
+
+    private static <T> T ask(Supplier<T> registry) {
+        try {
+            return registry.get();
+        } catch (KafkaException e) {
+            throw new StartFailure("The schemas of the application's stores cannot be checked: " + e.getMessage());
+        }
+    }
+
+    private static String joined(Stream<String> earlier, String present) {
+        return Stream.concat(earlier, Stream.of(present)).distinct().collect(Collectors.joining(","));
     }
 
     private List<String> reasons(String id, Map<String, StoreDefinition> schemas) {
@@ -62,11 +95,7 @@ record StoreSchemas(String side, RegistrySerde serde) {
         return stored == null || id.equals(id()) ? List.of() : serde.whyCannotRead(stored.get(TEXT), isOfKeys());
     }
 
-    private Stream<String> ids(StoreDefinition definition) {
-        return Arrays.stream(definition.get(field()).split(",")).filter(id -> !id.isEmpty());
-    }
-
-    private String field() {
-        return side + ".schemas";
+    private Stream<String> list(StoreDefinition definition, String field) {
+        return Arrays.stream(definition.get(side + field).split(",")).filter(each -> !each.isEmpty());
     }
 }

@@ -32,7 +32,7 @@ public final class RegistryBinding {
 
     private volatile boolean isClosed;
 
-    /** Says what a serde converts. Only outputs have the subjects of their topics. */
+    /** Says what a serde converts. Only outputs have the subjects of their topics. A {@link #KEY} must have the schema of its serde. */
     public enum Role {
         KEY,
         VALUE,

@@ -73,6 +73,16 @@ public record RegistrySerde(Object serde) {
         return (List<String>) Objects.requireNonNull(call("whyCannotRead", storedSchema, isKey));
     }
 
+    /** Registers the schema of a store, and returns its id, a colon and a hash. The serde must be bound. */
+    public String register() {
+        return String.valueOf(call("register"));
+    }
+
+    /** Returns true if the registry still has what {@link #register} has returned. The serde must be bound. */
+    public boolean hasRegistration(String registration) {
+        return Boolean.TRUE.equals(call("hasRegistration", registration));
+    }
+
     /** Returns the test of {@link Codec#canKeep}, or null if the values may be mutable. */
     @SuppressWarnings("unchecked")
     @Nullable

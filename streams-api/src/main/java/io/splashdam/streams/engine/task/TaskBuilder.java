@@ -301,7 +301,13 @@ public final class TaskBuilder {
     }
 
     private TaskInput source(SourceNode source, String topic) {
-        RecordFormat format = format(source.name(), topic, source.keySerde(), source.valueSerde());
+        // The id of a key's schema selects its task, so the serde for stores accepts no other schema than its own.
+        boolean acceptsAnySchema = !topology.isRepartition(topic)
+                && (!part.reachesStoreByKey(source) || topology.globals().contains(part));
+        Serde<?> keySerde = acceptsAnySchema
+                ? environment.serdes().outputKey(RequiredSerdes.user(topology, source.name()), source.keySerde())
+                : source.keySerde();
+        RecordFormat format = format(source.name(), topic, keySerde, source.valueSerde());
         List<TaskInput.Processor> processors = new ArrayList<>();
         boolean hasOwnTimes = !taskProgress.usesWatermarks() && (!stages.calls().isEmpty() || order.isTimed(part.id()));
         for (TopologyNode node : part.nodes()) {

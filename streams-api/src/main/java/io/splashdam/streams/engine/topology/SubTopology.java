@@ -2,7 +2,10 @@ package io.splashdam.streams.engine.topology;
 
 import io.splashdam.state.StoreSpec;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +48,21 @@ public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stor
                         ? processor.stores().stream()
                         : Stream.empty())
                 .toList();
+    }
+
+    /** Returns true if the records of a source reach one of the {@link #storesByKey}. */
+    public boolean reachesStoreByKey(SourceNode source) {
+        List<String> byKey = storesByKey();
+        Set<String> reached = new HashSet<>(Set.of(source.name()));
+        for (TopologyNode node : nodes) {
+            if (!Collections.disjoint(node.parents(), reached)) {
+                if (node instanceof ProcessorNode processor && !Collections.disjoint(processor.stores(), byKey)) {
+                    return true;
+                }
+                reached.add(node.name());
+            }
+        }
+        return false;
     }
 
     /** Returns the nodes that write to topics. */
