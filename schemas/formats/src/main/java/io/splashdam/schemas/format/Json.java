@@ -100,7 +100,7 @@ final class Json {
             }
         };
         try {
-            JsonGenerator out = MAPPER.createGenerator(text);
+            JsonGenerator out = MAPPER.createGenerator(text).enable(JsonGenerator.Feature.STRICT_DUPLICATE_DETECTION);
             decoding.writeTo(out);
             out.close();
             return text.toString();

@@ -53,8 +53,8 @@ final class ProtobufCompiler {
         // A registry stores the text, so a descriptor is only valid if its text is.
         String text = isBase64(submitted) ? ProtobufPrinter.print(link(name, decode(submitted)), symbols) : submitted;
         // Custom options and the types of fields need the symbols of the file itself, which the first pass provides.
-        link(name, ProtobufParser.parse(text, null));
-        return link(name, ProtobufParser.parse(text, symbols));
+        FileDescriptor first = link(name, ProtobufParser.parse(text, null, ""));
+        return link(name, ProtobufParser.parse(text, symbols, first.getPackage()));
     }
 
     private static FileDescriptorProto decode(String base64) {

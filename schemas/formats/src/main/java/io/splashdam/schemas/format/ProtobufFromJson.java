@@ -13,8 +13,12 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.errors.SerializationException;
 
 /**
@@ -51,13 +55,29 @@ final class ProtobufFromJson {
         return message.buildPartial();
     }
 
+    /** {@link JsonFormat} alone would take February 30 for March 2, and round numbers. */
     private static Message wellKnown(Message.Builder message, JsonNode json, FieldPath path) {
         try {
+            switch (message.getDescriptorForType().getName()) {
+                case "Timestamp" -> DateTimeFormatter.ISO_OFFSET_DATE_TIME.parse(json.asText());
+                case "Duration" ->
+                    path.expect(json.asText().matches("-?\\d+(\\.\\d{1,9})?s"), "seconds such as \"1.5s\"", json);
+                default -> expectExactLeaves(json, path);
+            }
             JsonFormat.parser().merge(json.toString(), message);
             return message.build();
-        } catch (InvalidProtocolBufferException e) {
+        } catch (InvalidProtocolBufferException | DateTimeParseException e) {
             throw path.mismatch("a " + message.getDescriptorForType().getFullName(), json);
         }
+    }
+
+    private static void expectExactLeaves(JsonNode json, FieldPath path) {
+        if (json.isNumber()) {
+            Json.floating(json, false, path);
+        } else if (json.isTextual()) {
+            Json.string(json, path);
+        }
+        json.forEach(child -> expectExactLeaves(child, path));
     }
 
     private Message any(ObjectNode json, FieldPath path) {
@@ -106,9 +126,15 @@ final class ProtobufFromJson {
         }
         if (field.isMapField()) {
             path.expect(json.isObject(), "an object", json);
-            json.properties()
-                    .forEach(entry -> message.addRepeatedField(
-                            field, entry(field.getMessageType(), entry, path.field(entry.getKey()))));
+            Set<Object> keys = new HashSet<>();
+            for (Map.Entry<String, JsonNode> property : json.properties()) {
+                FieldPath at = path.field(property.getKey());
+                Message entry = entry(field.getMessageType(), property, at);
+                if (!keys.add(entry.getField(field.getMessageType().findFieldByNumber(1)))) {
+                    throw at.refuse("equals another key of its map");
+                }
+                message.addRepeatedField(field, entry);
+            }
         } else if (field.isRepeated()) {
             path.expect(json.isArray(), "an array", json);
             for (int i = 0; i < json.size(); i++) {

@@ -71,8 +71,10 @@ final class ProtobufImports {
                         name, any -> new ProtobufCompiler(new ProtobufSymbols()).compile(name, text));
     }
 
-    /** Returns a table with Confluent's options, which are known even without their import. */
+    /** Returns a table with Confluent's options, and with the well-known types for an {@code Any}. They need no import. */
     static ProtobufSymbols newSymbols() {
-        return new ProtobufSymbols().add(Objects.requireNonNull(find("confluent/meta.proto")));
+        var symbols = new ProtobufSymbols().add(Objects.requireNonNull(find("confluent/meta.proto")));
+        ProtobufToJson.FILES_WITH_OWN_JSON.forEach(name -> symbols.add(Objects.requireNonNull(find(name))));
+        return symbols;
     }
 }

@@ -32,24 +32,37 @@ final class ProtobufParser {
                     .collect(Collectors.toMap(
                             type -> type.name().substring("TYPE_".length()).toLowerCase(Locale.ROOT), type -> type));
 
+    /** With this cost, a file has at most 25,000 parts of options. */
+    private static final int STEPS_PER_OPTION = 40;
+
+    private final Steps steps = new Steps(0);
     private final FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder();
     private final ProtobufTokens in;
     private final @Nullable ProtobufSymbols symbols;
 
     /** The full name of the package or message that is being parsed. */
-    private String scope = "";
+    private String scope;
 
-    private ProtobufParser(String text, @Nullable ProtobufSymbols symbols) {
+    private ProtobufParser(String text, @Nullable ProtobufSymbols symbols, String packageName) {
+        this.scope = packageName;
         this.in = new ProtobufTokens(text);
         this.symbols = symbols;
     }
 
-    /** Parses a file. Without symbols, custom options are skipped and the names of types stay as they are written. */
-    static FileDescriptorProto parse(String text, @Nullable ProtobufSymbols symbols) {
-        ProtobufParser parser = new ProtobufParser(text, symbols);
+    /**
+     * Parses a file. Without symbols, custom options are skipped and the names of types stay as they are written.
+     *
+     * @param packageName from the pass without symbols, because the package also applies to the statements before it
+     */
+    static FileDescriptorProto parse(String text, @Nullable ProtobufSymbols symbols, String packageName) {
+        ProtobufParser parser = new ProtobufParser(text, symbols, packageName);
         parser.syntax();
-        while (!parser.in.isAt("")) {
-            parser.topLevelStatement();
+        try {
+            while (!parser.in.isAt("")) {
+                parser.topLevelStatement();
+            }
+        } catch (Steps.Exhausted e) {
+            throw parser.in.error("The file has too many options");
         }
         return parser.file.build();
     }
@@ -73,8 +86,8 @@ final class ProtobufParser {
 
     private void topLevelStatement() {
         if (in.accept("package")) {
-            if (file.hasPackage() || file.getMessageTypeCount() + file.getExtensionCount() > 0) {
-                throw in.error("The package must be declared once, before the first message");
+            if (file.hasPackage()) {
+                throw in.error("The package must be declared only once");
             }
             scope = in.name();
             file.setPackage(scope);
@@ -244,6 +257,7 @@ final class ProtobufParser {
                     switch (field.getType()) {
                         case TYPE_STRING -> in.string();
                         case TYPE_BYTES -> TextFormat.escapeBytes(in.bytes());
+                        case TYPE_FLOAT, TYPE_DOUBLE -> in.floating();
                         default -> in.value(0);
                     });
         } else {
@@ -363,8 +377,11 @@ final class ProtobufParser {
         } while (in.accept("."));
         in.expect("=");
         String text = String.join(" { ", path) + ": " + in.value(path.size()) + " }".repeat(path.size() - 1);
+        long parts = 1 + text.chars().filter(c -> c == '{' || c == '<').count();
+        steps.spend(parts * (STEPS_PER_OPTION + scope.length() / 4 + (symbols == null ? 0 : symbols.mostOneofs() / 8)));
         try {
-            if (isKnown) {
+            // A value can name extensions in brackets.
+            if (isKnown && (symbols != null || !text.contains("["))) {
                 TextFormat.merge(
                         text,
                         symbols == null ? ExtensionRegistry.getEmptyRegistry() : symbols.extensions(),

@@ -18,6 +18,8 @@ final class ProtobufSymbols {
     private final Set<FileDescriptor> files = new HashSet<>();
     private final Map<String, Descriptor> messages = new HashMap<>();
     private final ExtensionRegistry extensions = ExtensionRegistry.newInstance();
+    private final Map<Descriptor, DynamicMessage> prototypes = new HashMap<>();
+    private int mostOneofs;
 
     /** Returns the messages of a file, with the nested ones after those at the top level. */
     static List<Descriptor> messages(FileDescriptor file) {
@@ -35,6 +37,7 @@ final class ProtobufSymbols {
             file.getExtensions().forEach(this::addExtension);
             for (Descriptor message : messages(file)) {
                 messages.put(message.getFullName(), message);
+                mostOneofs = Math.max(mostOneofs, message.getOneofs().size());
                 message.getExtensions().forEach(this::addExtension);
             }
         }
@@ -43,10 +46,16 @@ final class ProtobufSymbols {
 
     private void addExtension(FieldDescriptor field) {
         if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-            extensions.add(field, DynamicMessage.getDefaultInstance(field.getMessageType()));
+            extensions.add(
+                    field, prototypes.computeIfAbsent(field.getMessageType(), DynamicMessage::getDefaultInstance));
         } else {
             extensions.add(field);
         }
+    }
+
+    /** Returns the most oneofs of any message. Each instance of a message allocates a slot for each of its oneofs. */
+    int mostOneofs() {
+        return mostOneofs;
     }
 
     ExtensionRegistry extensions() {
@@ -57,6 +66,13 @@ final class ProtobufSymbols {
     FieldDescriptor extension(String fullName) {
         ExtensionRegistry.ExtensionInfo found = extensions.findImmutableExtensionByName(fullName);
         return found == null ? null : found.descriptor;
+    }
+
+    /** Returns the field or extension of a message that has a number. */
+    @Nullable
+    FieldDescriptor field(Descriptor type, int number) {
+        ExtensionRegistry.ExtensionInfo found = extensions.findImmutableExtensionByNumber(type, number);
+        return found == null ? type.findFieldByNumber(number) : found.descriptor;
     }
 
     /** Returns the message with a full name, which may be the end of the type URL of an {@code Any}. */

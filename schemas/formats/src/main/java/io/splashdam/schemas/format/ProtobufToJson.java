@@ -9,9 +9,12 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
+import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
 import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,8 +27,11 @@ final class ProtobufToJson {
     /** Each level copies the bytes of the levels within it. */
     private static final int MAX_ANY_DEPTH = 4;
 
+    /** A step stands for about 32 bytes of the heap. */
+    private static final int STEPS_PER_MESSAGE = 6;
+
     private static final JsonFormat.Printer WELL_KNOWN = JsonFormat.printer().omittingInsignificantWhitespace();
-    private static final Set<String> FILES_WITH_OWN_JSON = Set.of(
+    static final Set<String> FILES_WITH_OWN_JSON = Set.of(
             "google/protobuf/duration.proto",
             "google/protobuf/field_mask.proto",
             "google/protobuf/struct.proto",
@@ -34,6 +40,7 @@ final class ProtobufToJson {
 
     private final ProtobufSymbols symbols;
     private final JsonGenerator out;
+    private final Steps memory = new Steps(0);
     private int anyDepth;
 
     private ProtobufToJson(ProtobufSymbols symbols, JsonGenerator out) {
@@ -42,11 +49,36 @@ final class ProtobufToJson {
     }
 
     static String convert(Descriptor type, ByteBuffer bytes, ProtobufSymbols symbols) {
-        return Json.decode(
-                bytes.remaining(),
-                out -> new ProtobufToJson(symbols, out)
-                        .message(DynamicMessage.parseFrom(
-                                type, CodedInputStream.newInstance(bytes), symbols.extensions())));
+        return Json.decode(bytes.remaining(), out -> {
+            var printer = new ProtobufToJson(symbols, out);
+            printer.message(printer.parse(type, UnsafeByteOperations.unsafeWrap(bytes)));
+        });
+    }
+
+    private Message parse(Descriptor type, ByteString bytes) throws IOException {
+        reserveMemory(type, bytes.newCodedInput(), 0);
+        return DynamicMessage.parseFrom(type, bytes, symbols.extensions());
+    }
+
+    /** Counts the messages before they are created, because two bytes can describe one with thousands of slots. */
+    private void reserveMemory(Descriptor type, CodedInputStream in, int depth) throws IOException {
+        memory.spend(STEPS_PER_MESSAGE + type.getOneofs().size() / 8);
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            FieldDescriptor field = symbols.field(type, WireFormat.getTagFieldNumber(tag));
+            Descriptor nested =
+                    field != null && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && depth < Json.MAX_DEPTH
+                            ? field.getMessageType()
+                            : null;
+            if (nested != null && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+                int outer = in.pushLimit(in.readRawVarint32());
+                reserveMemory(nested, in, depth + 1);
+                in.popLimit(outer);
+            } else if (nested != null && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_START_GROUP) {
+                reserveMemory(nested, in, depth + 1);
+            } else if (WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_END_GROUP || !in.skipField(tag)) {
+                return;
+            }
+        }
     }
 
     static boolean hasOwnJson(Descriptor type) {
@@ -82,7 +114,7 @@ final class ProtobufToJson {
         if (++anyDepth > MAX_ANY_DEPTH) {
             throw new IOException("More than " + MAX_ANY_DEPTH + " messages of the type Any are nested.");
         }
-        Message content = DynamicMessage.parseFrom(type, any.getValue(), symbols.extensions());
+        Message content = parse(type, any.getValue());
         if (hasOwnJson(type) || isAny(type)) {
             out.writeFieldName("value");
             message(content);
@@ -111,10 +143,17 @@ final class ProtobufToJson {
     }
 
     private void map(List<FieldDescriptor> keyAndValue, List<?> entries) throws IOException {
-        out.writeStartObject();
+        // Of equal keys, the last one counts.
+        Map<String, Object> values = new LinkedHashMap<>();
         for (Object entry : entries) {
-            out.writeFieldName(text(keyAndValue.get(0), ((Message) entry).getField(keyAndValue.get(0))));
-            value(keyAndValue.get(1), ((Message) entry).getField(keyAndValue.get(1)));
+            values.put(
+                    text(keyAndValue.get(0), ((Message) entry).getField(keyAndValue.get(0))),
+                    ((Message) entry).getField(keyAndValue.get(1)));
+        }
+        out.writeStartObject();
+        for (Map.Entry<String, Object> entry : values.entrySet()) {
+            out.writeFieldName(entry.getKey());
+            value(keyAndValue.get(1), entry.getValue());
         }
         out.writeEndObject();
     }

@@ -94,6 +94,14 @@ final class ProtobufTokens {
         }
     }
 
+    /** Reads a floating-point number, which may be written as an octal or hexadecimal integer. */
+    String floating() {
+        String value = value(0);
+        return value.matches("-?0([0-7]{1,20}|[xX]\\p{XDigit}{1,15})")
+                ? Long.decode(value).toString()
+                : value;
+    }
+
     ByteString bytes() {
         if (!isAtString()) {
             throw unexpected("a string");
@@ -122,7 +130,8 @@ final class ProtobufTokens {
         do {
             depth += isAt("{") || isAt("<") ? 1 : isAt("}") || isAt(">") ? -1 : 0;
             SchemaType.requireAtMost(MAX_OPTION_DEPTH, depth, "levels in an option");
-            if (isAt("") || depth < outerDepth) {
+            // The text format would take # for a comment.
+            if (isAt("") || isAt("#") || depth < outerDepth) {
                 throw unexpected("a value");
             }
             isSign = isAt("-") || isAt("+");

@@ -101,11 +101,17 @@ enum ProtobufFormat implements Format {
     /** The bytes of any message would be parsed without an error, so the names are compared. */
     private static Object read(ByteBuffer payload, ProtobufSchema writer, Message prototype) throws IOException {
         Descriptor written = writer.readMessageIndexes(payload);
-        if (!written.getName().equals(prototype.getDescriptorForType().getName())) {
+        if (!nameInFile(written).equals(nameInFile(prototype.getDescriptorForType()))) {
             throw new IOException("it is a " + written.getFullName() + ", and not a "
                     + prototype.getDescriptorForType().getFullName());
         }
         return prototype.getParserForType().parseFrom(payload);
+    }
+
+    private static String nameInFile(Descriptor type) {
+        return type.getContainingType() == null
+                ? type.getName()
+                : nameInFile(type.getContainingType()) + "." + type.getName();
     }
 
     /** Messages are immutable, but UTF-8 does not preserve each string, and a map is read in the order of its keys. */

@@ -11,6 +11,7 @@ import com.google.protobuf.ByteString;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
@@ -264,6 +265,20 @@ class HostileInputTest {
     void limitsJsonSchemasThatOnlyReferToThemselves() {
         assertThat(json("{'$ref':'#'}").whyCannotRead(json("{}"))).containsExactly(Comparison.TOO_COMPLEX);
         assertRefused(() -> json("{'$ref':'#'}").fromJson("1", null), "too many");
+    }
+
+    @Test
+    void limitsOptionsAndMessagesWithManyOneofs() {
+        String wide = "syntax = 'proto3'; import 'google/protobuf/descriptor.proto'; message W { repeated W r = 1;"
+                + joined(5_000, "", i -> "optional int32 f" + i + " = " + (i + 2) + ";")
+                + "} extend google.protobuf.FileOptions { W o = 50000; }";
+        ByteBuffer emptyMessages = ByteBuffer.wrap(("\0" + "\n\0".repeat(400_000)).getBytes(StandardCharsets.US_ASCII));
+
+        assertInvalid(() -> proto(wide + "option (o) = { r: [" + "{},".repeat(30_000) + "{}] };"), "too many options");
+        assertInvalid(() -> proto("option (x) = 1;".repeat(30_000)), "too many options");
+        assertInvalid(() -> proto("option optimize_for = # 'x' #;"), "Expected a value");
+        ParsedSchema schema = proto(wide);
+        assertRefused(() -> schema.toJson(emptyMessages), "too much");
     }
 
     @Test

@@ -187,6 +187,50 @@ class ProtobufSchemaTest {
     }
 
     @Test
+    void thePackageMayFollowOtherStatements() {
+        String rest = """
+                import 'google/protobuf/descriptor.proto';
+                extend google.protobuf.FileOptions { optional string o = 50000; }
+                option (o) = 'x';
+                message M { optional double d = 1 [default = %s]; }
+                """;
+
+        assertThat(proto(rest.formatted("010") + "package a;").identity())
+                .isEqualTo(proto("package a;" + rest.formatted("8")).identity());
+    }
+
+    @Test
+    void featuresOfJavaSurviveTheDescriptor() {
+        ProtobufSchema text = proto("edition = '2023'; import 'google/protobuf/java_features.proto';"
+                + " option features.(pb.java).utf8_validation = VERIFY;");
+
+        assertThat(proto(text.serialized()).identity()).isEqualTo(text.identity());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            google.protobuf.Timestamp a = 1; | "2024-02-30T00:00:00Z"
+            google.protobuf.Timestamp a = 1; | "2024-02-03T00:00:00.0123456789Z"
+            google.protobuf.Struct a = 1;    | {"b":[9007199254740993]}
+            google.protobuf.Value a = 1;     | 1e999
+            google.protobuf.Any a = 1;       | {"@type":"t/google.protobuf.Duration","value":"0.0123456789s"}
+            map<int32, int32> a = 1;         | {"1":1,"1.0":2}
+            """)
+    void refusesJsonThatWouldChange(String field, String value) {
+        assertThatThrownBy(() -> withFields(field).fromJson("{\"a\":" + value + "}", null))
+                .isInstanceOf(SerializationException.class)
+                .hasMessageContaining("field a");
+    }
+
+    @Test
+    void anAnyHasWellKnownTypesWithoutTheirImports() {
+        ProtobufSchema schema = withFields("google.protobuf.Any a = 1;");
+        String json = "{\"a\":{\"@type\":\"t/google.protobuf.Duration\",\"value\":\"10s\"}}";
+
+        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson(json, null)))).isEqualTo(json);
+    }
+
+    @Test
     void everyBuiltInImportCompiles() throws IOException {
         List<String> names = resource("built-in-imports.txt")
                 .lines()
