@@ -145,7 +145,7 @@ public final class Broker implements AutoCloseable {
         remoteReports = new RemoteReports(() -> console() != null, budgets.reports(), groups().admin(), clock());
         site().addRemote(remoteReports);
         mode.addMetrics(monitoring.metrics());
-        monitoring.onComponentsStarted(directory, ring, groups(), transactions(), mode);
+        monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane(), mode::isUnreachable);
         schemaRegistry = startup.openSchemaRegistry(this);
     }
 
@@ -273,7 +273,7 @@ public final class Broker implements AutoCloseable {
 
     /** Returns the users of an HTTP endpoint that admits those whose permissions pass a test. */
     public HttpUsers httpUsers(Predicate<Permissions> isAllowed) {
-        return new BrokerHttpUsers(authentication(), authorizer(), audit(), isAllowed);
+        return security.users(isAllowed);
     }
 
     /** Returns what the producers of all listeners have sent. */

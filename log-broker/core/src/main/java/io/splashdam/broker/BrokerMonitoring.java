@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.Deque;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,8 +41,8 @@ import org.slf4j.LoggerFactory;
  * Created before all other components, so that the console can report the progress of the recovery. Updated by the
  * thread that starts the broker.
  */
-final class BrokerMonitoring {
-    private static final Logger log = LoggerFactory.getLogger(Broker.class);
+public final class BrokerMonitoring {
+    private static final Logger log = LoggerFactory.getLogger(BrokerMonitoring.class);
 
     private final BrokerConfig config;
     private final InstantSource clock;
@@ -78,7 +79,7 @@ final class BrokerMonitoring {
      *
      * @param toClose receives the console, which is therefore closed last
      */
-    static BrokerMonitoring open(
+    public static BrokerMonitoring open(
             BrokerConfig config,
             HttpUsers users,
             InstantSource clock,
@@ -108,7 +109,7 @@ final class BrokerMonitoring {
         return config.console().listen() == null ? null : ConsolePort.open(site, config.console(), null);
     }
 
-    void onDirectoryOpened(LogDirectory directory) {
+    public void onDirectoryOpened(LogDirectory directory) {
         status.onDirectoryOpened(directory);
         JournalMetrics journal = new JournalMetrics(directory.journal(), System::nanoTime, config.slowForceMs());
         CheckpointMetrics checkpoint = new CheckpointMetrics(clock, System::nanoTime);
@@ -123,7 +124,7 @@ final class BrokerMonitoring {
                 .toString());
     }
 
-    void onAclsLoaded(Authorizer authorizer, AuditLog audit) {
+    public void onAclsLoaded(Authorizer authorizer, AuditLog audit) {
         metrics.add(page -> page.counter("splashdam_refusals_total", "Failed logins and denied operations.")
                 .add(audit.refusalCount()));
         int acls = image.get().security().acls().size();
@@ -135,7 +136,7 @@ final class BrokerMonitoring {
         }
     }
 
-    void onRecovered(RecoveryReport report, FileDescriptors descriptors) {
+    public void onRecovered(RecoveryReport report, FileDescriptors descriptors) {
         log.info(EventLine.of("recovered")
                 // A directory without logs, such as a new one, has nothing to recover.
                 .with("clean", report.isClean() || report.logs() == 0)
@@ -157,13 +158,13 @@ final class BrokerMonitoring {
         }
     }
 
-    void onComponentsStarted(
+    public void onComponentsStarted(
             LogDirectory directory,
             Ring ring,
             GroupCoordinator coordinator,
             TransactionCoordinator transactions,
-            NodeMode mode) {
-        ControlPlane controlPlane = mode.controlPlane();
+            @Nullable ControlPlane controlPlane,
+            BooleanSupplier isUnreachable) {
         groups.setCoordinator(coordinator, config.group().pendingMaxBytes());
         metrics.add(topics);
         metrics.add(new LogMetrics(
@@ -176,13 +177,13 @@ final class BrokerMonitoring {
         if (controlPlane != null) {
             var catchUp =
                     new CatchUp(directory.logs().stream().map(PartitionLog::id).toList());
-            status.onJoined(controlPlane, mode::isUnreachable, () -> catchUp.remaining(image.get()));
+            status.onJoined(controlPlane, isUnreachable, () -> catchUp.remaining(image.get()));
         }
         status.setPhase(BrokerStatus.Phase.RECOVERED);
     }
 
     /** Opens a further server. It becomes the console if there is none. */
-    ConsoleFactory.Server serve(InetSocketAddress address) throws IOException {
+    public ConsoleFactory.Server serve(InetSocketAddress address) throws IOException {
         ConsoleFactory.Server server = site.serve(address, config.console(), null);
         if (console == null) {
             console = server;
@@ -190,7 +191,7 @@ final class BrokerMonitoring {
         return server;
     }
 
-    void onReady() {
+    public void onReady() {
         status.setPhase(BrokerStatus.Phase.READY);
         EventLine line = EventLine.of("ready").with("ms", clock.millis() - startedMs);
         ConsoleFactory.Server served = console;
@@ -200,12 +201,12 @@ final class BrokerMonitoring {
         log.info(line.toString());
     }
 
-    void onStopping() {
+    public void onStopping() {
         status.setPhase(BrokerStatus.Phase.STOPPING);
         log.info(EventLine.of("stopping").toString());
     }
 
-    void onStopped(long stoppingSinceMs, boolean isComplete) {
+    public void onStopped(long stoppingSinceMs, boolean isComplete) {
         RepeatLog.flush();
         if (!isComplete) {
             log.error(EventLine.of("stop.abandoned")
@@ -220,27 +221,27 @@ final class BrokerMonitoring {
                 .toString());
     }
 
-    BrokerStatus status() {
+    public BrokerStatus status() {
         return status;
     }
 
-    Metrics metrics() {
+    public Metrics metrics() {
         return metrics;
     }
 
-    Site site() {
+    public Site site() {
         return site;
     }
 
-    TopicMetrics topics() {
+    public TopicMetrics topics() {
         return topics;
     }
 
-    GroupMetrics groups() {
+    public GroupMetrics groups() {
         return groups;
     }
 
-    ConsoleFactory.@Nullable Server console() {
+    public ConsoleFactory.@Nullable Server console() {
         return console;
     }
 }

@@ -3,19 +3,24 @@ package io.splashdam.broker;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.security.AclOperation;
+import java.util.function.Predicate;
 
 /** Holds the components that decide what the clients of a broker may do. */
-record BrokerSecurity(Authentication authentication, Authorizer authorizer, AuditLog audit) {
+public record BrokerSecurity(Authentication authentication, Authorizer authorizer, AuditLog audit) {
     /** Returns the users who may read the status and the metrics. */
-    BrokerHttpUsers monitors() {
-        return new BrokerHttpUsers(
-                authentication, authorizer, audit, user -> user.authorizeCluster(AclOperation.DESCRIBE));
+    public HttpUsers monitors() {
+        return users(user -> user.authorizeCluster(AclOperation.DESCRIBE));
     }
 
     /** Returns the users who may read the state of the application with this group id. */
-    HttpUsers readersOf(String group) {
-        return new BrokerHttpUsers(
-                authentication, authorizer, audit, user -> user.authorizeGroup(AclOperation.READ, group));
+    public HttpUsers readersOf(String group) {
+        return users(user -> user.authorizeGroup(AclOperation.READ, group));
+    }
+
+    /** Returns the users whose permissions pass a test. */
+    public HttpUsers users(Predicate<Permissions> isAllowed) {
+        return new BrokerHttpUsers(authentication, authorizer, audit, isAllowed);
     }
 }

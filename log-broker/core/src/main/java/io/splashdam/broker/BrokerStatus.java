@@ -46,7 +46,7 @@ public final class BrokerStatus {
         }
     }
 
-    BrokerStatus(Supervisor supervisor, Supplier<@Nullable String> waitingFor) {
+    public BrokerStatus(Supervisor supervisor, Supplier<@Nullable String> waitingFor) {
         this.supervisor = supervisor;
         this.waitingFor = waitingFor;
     }

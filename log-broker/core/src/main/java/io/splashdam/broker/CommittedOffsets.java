@@ -31,13 +31,13 @@ import java.util.function.Supplier;
  * Reads and commits offsets of consumer groups for the in-process client. The groups are the same that Kafka clients
  * use.
  */
-final class CommittedOffsets implements GroupOffsets {
+public final class CommittedOffsets implements GroupOffsets {
     private static final Executor RETRY_EXECUTOR = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
 
     private final GroupCoordinator groups;
     private final Supplier<ClusterImage> image;
 
-    CommittedOffsets(GroupCoordinator groups, Supplier<ClusterImage> image) {
+    public CommittedOffsets(GroupCoordinator groups, Supplier<ClusterImage> image) {
         this.groups = groups;
         this.image = image;
     }

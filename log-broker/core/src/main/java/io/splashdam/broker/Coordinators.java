@@ -112,7 +112,7 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
     }
 
     /** Creates the coordinators of a single node. They have all shards, and create their topics at the first write. */
-    static Coordinators ofSingleNode(Components broker, Topics topics) {
+    public static Coordinators ofSingleNode(Components broker, Topics topics) {
         ClusterImage image = broker.image().get();
         TopicImage offsets = image.topic(ClusterImage.OFFSETS_TOPIC);
         TopicImage states = image.topic(ClusterImage.TRANSACTIONS_TOPIC);

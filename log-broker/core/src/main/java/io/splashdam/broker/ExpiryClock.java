@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A clock is described by its origin: its reading minus that of this node's monotonic clock.
  */
-final class ExpiryClock implements MetricSource {
+public final class ExpiryClock implements MetricSource {
     private static final Logger log = LoggerFactory.getLogger(ExpiryClock.class);
     private static final long TOLERANCE_MS = 60_000;
 
@@ -36,7 +36,7 @@ final class ExpiryClock implements MetricSource {
     private record Origins(long lowMs, long highMs) {}
 
     /** @param isConfirmed false if nothing may expire before {@link #confirm} */
-    ExpiryClock(InstantSource wall, LongSupplier monotonicMs, boolean isConfirmed) {
+    public ExpiryClock(InstantSource wall, LongSupplier monotonicMs, boolean isConfirmed) {
         this.wall = wall;
         this.monotonicMs = monotonicMs;
         this.isConfirmed = isConfirmed;
@@ -66,11 +66,11 @@ final class ExpiryClock implements MetricSource {
     }
 
     /** Returns the earliest that the current time can be, or 0 if that is not known yet. */
-    long earliestMs() {
+    public long earliestMs() {
         return read().earliestWallMs();
     }
 
-    ClockReading read() {
+    public ClockReading read() {
         // Read first, because the origins are set before it.
         boolean isKnown = isConfirmed;
         Origins known = origins;
@@ -83,7 +83,7 @@ final class ExpiryClock implements MetricSource {
     }
 
     /** Returns the rule for a cleaning that starts now. */
-    Expiry expiry(long keptFrom) {
+    public Expiry expiry(long keptFrom) {
         ClockReading now = read();
         return new Expiry(now.earliestWallMs(), now.wallMs(), keptFrom);
     }

@@ -10,8 +10,8 @@ import java.lang.management.ManagementFactory;
  * @param limit the limit of the process ({@code ulimit -n}), or {@link #UNLIMITED}
  * @param segmentFiles the number of segment files that may be open at the same time
  */
-record FileDescriptors(long limit, int segmentFiles) {
-    static final long UNLIMITED = Long.MAX_VALUE;
+public record FileDescriptors(long limit, int segmentFiles) {
+    public static final long UNLIMITED = Long.MAX_VALUE;
 
     /**
      * Descriptors reserved for the journal, the checkpoint, indexes, the console and files that the JVM opens later.
@@ -34,7 +34,7 @@ record FileDescriptors(long limit, int segmentFiles) {
      * @throws IOException if the limit is too low for a broker. The message contains the required limit and how to set
      *     it.
      */
-    static FileDescriptors of(long limit, long used, int maxConnections) throws IOException {
+    public static FileDescriptors of(long limit, long used, int maxConnections) throws IOException {
         if (limit == UNLIMITED) {
             return new FileDescriptors(limit, MAX_SEGMENT_FILES);
         }
@@ -53,7 +53,7 @@ record FileDescriptors(long limit, int segmentFiles) {
      * Divides the descriptors of this process. At startup, the JVM raises the soft limit to the hard limit, unless it
      * runs with {@code -XX:-MaxFDLimit}.
      */
-    static FileDescriptors ofProcess(int maxConnections) throws IOException {
+    public static FileDescriptors ofProcess(int maxConnections) throws IOException {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 && unix.getMaxFileDescriptorCount() > 0) {
             return of(unix.getMaxFileDescriptorCount(), unix.getOpenFileDescriptorCount(), maxConnections);
@@ -65,7 +65,7 @@ record FileDescriptors(long limit, int segmentFiles) {
      * Returns whether the broker has more partitions than segment files that may be open. Writes to all of them then
      * have to close and reopen files.
      */
-    boolean isShortFor(int partitions) {
+    public boolean isShortFor(int partitions) {
         return partitions > segmentFiles;
     }
 }

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * Logs events of consumer groups that operators look for: rebalances with their reasons, and expired members and
  * offsets.
  */
-final class GroupEvents implements GroupListener {
+public final class GroupEvents implements GroupListener {
     private static final Logger LOG = LoggerFactory.getLogger(GroupEvents.class);
 
     private final GroupListener counting;
@@ -20,7 +20,7 @@ final class GroupEvents implements GroupListener {
      *
      * @param counting receives the same events
      */
-    GroupEvents(GroupListener counting) {
+    public GroupEvents(GroupListener counting) {
         this.counting = counting;
     }
 

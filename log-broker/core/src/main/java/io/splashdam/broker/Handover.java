@@ -24,7 +24,11 @@ import org.slf4j.LoggerFactory;
  * Makes a broker step aside while a thread is dead or stuck, or while its followers cannot reach it (ADR 80). Owned by
  * the supervisor's thread. It takes no lock that a stuck thread could hold.
  */
-final class Handover implements Supervisor.Listener {
+public final class Handover implements Supervisor.Listener {
+    public static final String UNREACHABLE_REMEDY =
+            "no other broker reaches this one, so it hands over its partitions; check advertised.listeners, the firewall and"
+                    + " the logs of the others";
+
     private static final Logger log = LoggerFactory.getLogger(Handover.class);
 
     private static final int PINGS_PER_TIMEOUT = 10;
@@ -39,7 +43,7 @@ final class Handover implements Supervisor.Listener {
     private long sincePingMs;
 
     /** @param image returns the published metadata, which is outdated if the disk hangs */
-    record Parts(
+    public record Parts(
             Partitions partitions,
             Supplier<ClusterImage> image,
             ControlPlane controlPlane,
@@ -47,7 +51,7 @@ final class Handover implements Supervisor.Listener {
             StepAside stepAside,
             Replication replication) {}
 
-    Handover(BrokerConfig config, Reachability reachability, Parts broker) {
+    public Handover(BrokerConfig config, Reachability reachability, Parts broker) {
         this.broker = broker;
         this.reachability = reachability;
         timeoutMs = config.stallTimeoutMs();
@@ -141,7 +145,7 @@ final class Handover implements Supervisor.Listener {
         wasUnreachable = !wasUnreachable;
         if (wasUnreachable) {
             log.error(EventLine.of("leader.unreachable")
-                    .with("remedy", Problem.UNREACHABLE.reason())
+                    .with("remedy", UNREACHABLE_REMEDY)
                     .toString());
         } else {
             log.info(EventLine.of("leader.returning").toString());

@@ -5,10 +5,10 @@ import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.supervision.RepeatLog;
 
 /** Logs that a limit refuses state, or will do so soon. Thread-safe. */
-final class LimitEvents {
+public final class LimitEvents {
     private LimitEvents() {}
 
-    static void log(Budget.Shortage shortage) {
+    public static void log(Budget.Shortage shortage) {
         Budget budget = shortage.budget();
         Object refused = shortage.refused();
         EventLine line = (refused == null ? EventLine.of("limit.near") : EventLine.of("limit.reached"))

@@ -15,5 +15,5 @@ import io.splashdam.broker.ring.Ring;
  * @param config the settings of the broker
  * @param traffic counts the records of leaders
  */
-record LocalStorage(
+public record LocalStorage(
         LogDirectory directory, Partitions partitions, Ring ring, DynamicBrokerConfig config, TopicMetrics traffic) {}

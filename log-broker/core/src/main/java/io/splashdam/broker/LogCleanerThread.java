@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The methods for metrics, configuration and shutdown may be called by any thread.
  */
-final class LogCleanerThread implements Supervised, AutoCloseable {
+public final class LogCleanerThread implements Supervised, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LogCleanerThread.class);
     private static final RepeatLog errors = RepeatLog.of(LogCleanerThread.class);
 
@@ -65,7 +65,7 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
 
     private record Candidate(Partition partition, CleanablePart part) {}
 
-    LogCleanerThread(
+    public LogCleanerThread(
             LogDirectory directory, Partitions partitions, Ring ring, ExpiryClock clock, CleaningConfig config) {
         this.directory = directory;
         this.partitions = partitions;
@@ -75,7 +75,7 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
         this.throttle = new CleanerThrottle(config.maxBytesPerSecond());
     }
 
-    void start() {
+    public void start() {
         thread.start();
     }
 
@@ -85,14 +85,14 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
     }
 
     /** Returns whether the cleaner's thread is running. */
-    boolean isAlive() {
+    public boolean isAlive() {
         return thread.isAlive();
     }
 
     /**
      * Returns the number of partitions that are not compacted, because their logs are damaged.
      */
-    int uncleanablePartitions() {
+    public int uncleanablePartitions() {
         return (int) directory.logs().stream()
                 .filter(each -> damaged.contains(each)
                         || (each.config().compact() && each.damage().isDamaged()))
@@ -103,7 +103,7 @@ final class LogCleanerThread implements Supervised, AutoCloseable {
      * Changes the configuration. The pause between rounds and the I/O limit change at once. A cleaning in progress
      * keeps its memory size.
      */
-    synchronized void reconfigure(CleaningConfig changed) {
+    public synchronized void reconfigure(CleaningConfig changed) {
         config = changed;
         throttle.setLimit(changed.maxBytesPerSecond());
         notifyAll();

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * Runs the periodic maintenance of all partitions: deletes old segments by retention, rolls segments by time and
  * removes expired producer ids. The work is done on the append thread.
  */
-final class Maintenance {
+public final class Maintenance {
     private static final long EARLY_EXPIRY_INTERVAL_MS = 30_000;
 
     private final Partitions partitions;
@@ -31,7 +31,7 @@ final class Maintenance {
 
     private final AtomicInteger unfinishedExpiries = new AtomicInteger();
 
-    Maintenance(
+    public Maintenance(
             Partitions partitions,
             Ring ring,
             WriteOutage writeOutage,
@@ -44,13 +44,13 @@ final class Maintenance {
         this.producerExpirationMs = producerExpirationMs;
     }
 
-    void every(long intervalMs, ScheduledExecutorService timer) {
+    public void every(long intervalMs, ScheduledExecutorService timer) {
         timer.scheduleWithFixedDelay(this::run, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(
                 this::expireProducersEarly, EARLY_EXPIRY_INTERVAL_MS, EARLY_EXPIRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
-    void run() {
+    public void run() {
         clock.check();
         startRound(unfinished, partition -> true, partition -> maintain(partition, clock.earliestMs()));
     }

@@ -11,9 +11,9 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** Asks other brokers for their time, and passes it to the {@link ExpiryClock}. Thread-safe. */
-final class PeerClocks {
+public final class PeerClocks {
     /** The time between calls of {@link #tick}. */
-    static final long TICK_MS = 1_000;
+    public static final long TICK_MS = 1_000;
 
     private static final int TICKS_PER_ROUND = 10;
     private static final int MAX_PEERS = 4;
@@ -24,13 +24,13 @@ final class PeerClocks {
     private final Map<Integer, Long> originsMs = new HashMap<>();
     private long ticks;
 
-    PeerClocks(ExpiryClock clock, Peers peers, Supplier<ClusterImage> images) {
+    public PeerClocks(ExpiryClock clock, Peers peers, Supplier<ClusterImage> images) {
         this.clock = clock;
         this.peers = peers;
         this.images = images;
     }
 
-    synchronized void tick() {
+    public synchronized void tick() {
         if (ticks++ % TICKS_PER_ROUND != 0 && clock.isConfirmed()) {
             return;
         }

@@ -9,10 +9,7 @@ import java.util.List;
  * @param reason one line for operators that says what is wrong, where, and how to solve it
  */
 public record Problem(Kind kind, String reason) {
-    static final Problem UNREACHABLE = new Problem(
-            Kind.LEADER_UNREACHABLE,
-            "no other broker reaches this one, so it hands over its partitions; check advertised.listeners, the firewall and"
-                    + " the logs of the others");
+    static final Problem UNREACHABLE = new Problem(Kind.LEADER_UNREACHABLE, Handover.UNREACHABLE_REMEDY);
 
     /** Lists the kinds of problems. Each is a value of the label {@code problem} in {@code /metrics}. */
     public enum Kind {

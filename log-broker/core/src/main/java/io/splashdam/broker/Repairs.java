@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes damaged replicas through the steps of {@link LogDamage}. Called under the lock of {@link Replication}. */
-final class Repairs {
+public final class Repairs {
     private static final Logger log = LoggerFactory.getLogger(Repairs.class);
 
     /** Longer than an election. */
@@ -48,7 +48,7 @@ final class Repairs {
     /**
      * Returns whether a replica may skip damage. It would otherwise differ from a replica that the controller prefers.
      */
-    static boolean isLastCopy(TopicIdPartition id, ClusterImage image) {
+    public static boolean isLastCopy(TopicIdPartition id, ClusterImage image) {
         PartitionImage state = Objects.requireNonNull(Replicas.assignmentOf(id, image));
         int self = image.nodeId();
         List<Integer> electable = state.isr().isEmpty() ? state.eligibleLeaders() : state.isr();

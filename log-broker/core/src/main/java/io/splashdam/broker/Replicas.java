@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * Creates, reconfigures and deletes the partitions of this broker, by comparing each new image of the metadata with the
  * published one. An image is published when all its partitions are open. Called by one thread at a time.
  */
-final class Replicas implements MetadataListener {
+public final class Replicas implements MetadataListener {
     private static final Logger log = LoggerFactory.getLogger(Replicas.class);
 
     private final LogDirectory directory;
@@ -53,7 +53,7 @@ final class Replicas implements MetadataListener {
     private boolean isUpToDate;
 
     /** Manages the partitions of a single node, which leads all of them. */
-    static Replicas ofSingleNode(
+    public static Replicas ofSingleNode(
             LocalStorage storage,
             ClusterImage published,
             Consumer<ClusterImage> publisher,
@@ -91,7 +91,7 @@ final class Replicas implements MetadataListener {
     }
 
     /** Returns the logs that an image assigns to this node, with their settings. */
-    static Map<TopicIdPartition, LogConfig> expectedLogs(ClusterImage image, BrokerConfig config) {
+    public static Map<TopicIdPartition, LogConfig> expectedLogs(ClusterImage image, BrokerConfig config) {
         Map<TopicIdPartition, LogConfig> expected = new HashMap<>();
         for (TopicImage topic : image.topics()) {
             LogConfig logConfig = TopicConfig.ofExisting(config, topic).toLogConfig();
@@ -111,7 +111,7 @@ final class Replicas implements MetadataListener {
     }
 
     /** Returns the state of a partition, or null if the image does not assign it to this node. */
-    static @Nullable PartitionImage assignmentOf(TopicIdPartition id, ClusterImage image) {
+    public static @Nullable PartitionImage assignmentOf(TopicIdPartition id, ClusterImage image) {
         TopicImage topic = image.topic(id.topicId());
         PartitionImage state =
                 topic == null || id.partition() >= topic.partitions() ? null : image.partition(topic, id.partition());

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p>Methods are synchronized, because images arrive on the control plane's thread and truncations on the scheduler's.
  * Neither the ring nor a network thread takes this lock.
  */
-final class Replication implements MetadataListener, AutoCloseable {
+public final class Replication implements MetadataListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Replication.class);
     private static final long TICK_MS = 250;
 
@@ -94,7 +94,7 @@ final class Replication implements MetadataListener, AutoCloseable {
      * @param publisher receives each image when its logs exist, and before its leaders are announced
      * @param storageFailed is run once if a log or the journal has failed, so that other brokers can take over
      */
-    record Listeners(
+    public record Listeners(
             Consumer<ClusterImage> publisher,
             Consumer<String> topicDeleted,
             LeadershipListener leadership,
@@ -102,7 +102,7 @@ final class Replication implements MetadataListener, AutoCloseable {
             StateChangeLog stateChanges) {}
 
     /** @param registered contains the registration of this process; the directory has been recovered for it */
-    Replication(
+    public Replication(
             LocalStorage storage,
             ClusterImage registered,
             IsrChannel controller,
@@ -184,7 +184,7 @@ final class Replication implements MetadataListener, AutoCloseable {
     }
 
     /** Returns a future that completes when the controller would elect no replica that lacks records. */
-    CompletableFuture<Void> mayUnfence() {
+    public CompletableFuture<Void> mayUnfence() {
         return mayUnfence;
     }
 
@@ -194,7 +194,7 @@ final class Replication implements MetadataListener, AutoCloseable {
     }
 
     /** Adds the metrics of replication. */
-    void addMetrics(Metrics metrics) {
+    public void addMetrics(Metrics metrics) {
         metrics.add(new ThrottleMetrics(throttles.leader(), throttles.follower()));
     }
 

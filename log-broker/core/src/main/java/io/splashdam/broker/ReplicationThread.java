@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the timers and tasks of replication or of the scrubber on one thread. */
-final class ReplicationThread implements Scheduler, Supervised {
+public final class ReplicationThread implements Scheduler, Supervised {
     private final SupervisedExecutor executor;
 
-    ReplicationThread(String name, Trait... traits) {
+    public ReplicationThread(String name, Trait... traits) {
         executor = new SupervisedExecutor(name, traits).discardingLateTasks();
     }
 
@@ -31,7 +31,7 @@ final class ReplicationThread implements Scheduler, Supervised {
         return executor.threads();
     }
 
-    void stop() {
+    public void stop() {
         executor.stop();
     }
 }

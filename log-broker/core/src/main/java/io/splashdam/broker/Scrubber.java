@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Reads all segments regularly, so that damage is found while other replicas can still repair it. It works in short
  * steps on the thread of its scheduler, which owns the state, and waits between them to keep its rate.
  */
-final class Scrubber implements MetricSource {
+public final class Scrubber implements MetricSource {
     private static final RepeatLog log = RepeatLog.of(Scrubber.class);
 
     /** The first pass waits, because a broker that has just started is busy catching up. */
@@ -52,7 +52,7 @@ final class Scrubber implements MetricSource {
     private long nextOffset;
     private long passStartMs;
 
-    Scrubber(LogDirectory directory, StorageConfig config, Scheduler scheduler) {
+    public Scrubber(LogDirectory directory, StorageConfig config, Scheduler scheduler) {
         this.directory = directory;
         this.config = config;
         this.scheduler = scheduler;

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  * a restored broker must not silently serve everyone.
  */
 public final class SecuredMarker {
-    static final String FILE = "secured";
+    public static final String FILE = "secured";
 
     private SecuredMarker() {}
 

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * Its ends are sampled on the append thread, between two groups of batches. It is therefore what a crash at that moment
  * would have left, with everything flushed, and the ordinary recovery makes a running broker of it.
  */
-final class SnapshotRequests {
+public final class SnapshotRequests {
     private static final Logger log = LoggerFactory.getLogger(SnapshotRequests.class);
     private static final RepeatLog errors = RepeatLog.of(SnapshotRequests.class);
     private static final long POLL_MS = 500;
@@ -53,7 +53,7 @@ final class SnapshotRequests {
     }
 
     /** Refuses a directory whose restore has not finished. Called before anything is written there. */
-    static void refuseIncompleteRestore(Disk disk) throws IOException {
+    public static void refuseIncompleteRestore(Disk disk) throws IOException {
         if (disk.exists(Restore.INCOMPLETE)) {
             throw new IOException(
                     disk + " is incomplete, because a restore did not finish; run `splashdam restore` again");
@@ -63,7 +63,7 @@ final class SnapshotRequests {
     /**
      * Deletes the snapshot of an earlier start: recovery may change the files that it links to. Called before recovery.
      */
-    static void deleteOld(LogDirectory directory) throws IOException {
+    public static void deleteOld(LogDirectory directory) throws IOException {
         Path root = directory.disk().root();
         if (root != null) {
             new SnapshotFolder(root).delete();
@@ -71,7 +71,8 @@ final class SnapshotRequests {
     }
 
     /** Looks for requests from now on, if the data is on a file system. */
-    static void serve(LogDirectory directory, Ring ring, Executor controllerThread, ScheduledExecutorService timer) {
+    public static void serve(
+            LogDirectory directory, Ring ring, Executor controllerThread, ScheduledExecutorService timer) {
         Path root = directory.disk().root();
         if (root != null) {
             var requests = new SnapshotRequests(root, directory, ring, controllerThread);

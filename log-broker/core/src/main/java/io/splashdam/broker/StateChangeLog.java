@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes the changes of this broker's replicas to its history and to the logger. Called under the lock of {@link Replication}. */
-final class StateChangeLog {
+public final class StateChangeLog {
     private static final Logger log = LoggerFactory.getLogger(StateChangeLog.class);
 
     /** The logger makes a system call for each line, and thousands of partitions change when a broker fails. */
@@ -23,7 +23,7 @@ final class StateChangeLog {
     private final ObjLongConsumer<List<StateChange>> history;
 
     /** @param history receives changes with the offset of the metadata */
-    StateChangeLog(ObjLongConsumer<List<StateChange>> history) {
+    public StateChangeLog(ObjLongConsumer<List<StateChange>> history) {
         this.history = history;
     }
 

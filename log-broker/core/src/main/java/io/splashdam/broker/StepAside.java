@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. It uses neither the disk, nor the ring, nor the lock of {@link Replication}, so it works while those
  * hang. For the same reason its scheduler must not run anything else.
  */
-final class StepAside {
+public final class StepAside {
     private static final long RETRY_MS = 250;
 
     /** A leader that hands a partition over has done so after this time. */
@@ -70,7 +70,7 @@ final class StepAside {
         private boolean isLeaving = true;
     }
 
-    StepAside(Partitions partitions, ClusterImage image, AsideChannel controller, Scheduler scheduler) {
+    public StepAside(Partitions partitions, ClusterImage image, AsideChannel controller, Scheduler scheduler) {
         this.partitions = partitions;
         this.image = image;
         this.controller = controller;
