@@ -1,10 +1,10 @@
 package io.splashdam.console;
 
 import io.splashdam.broker.Broker;
-import io.splashdam.broker.Peers;
 import io.splashdam.broker.WebConsoleFactory;
 import io.splashdam.broker.console.Site;
 import io.splashdam.broker.console.WebConsole;
+import io.splashdam.broker.peer.Peers;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the web console to brokers, and to processes without one. */

@@ -1,11 +1,11 @@
 package io.splashdam.console;
 
 import io.splashdam.broker.Broker;
-import io.splashdam.broker.Peers;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
 import io.splashdam.broker.console.Site;
 import io.splashdam.broker.console.WebConsole;
+import io.splashdam.broker.peer.Peers;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.console.report.NodeCalls;
 import io.splashdam.console.watch.Monitor;

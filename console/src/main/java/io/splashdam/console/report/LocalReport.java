@@ -1,8 +1,6 @@
 package io.splashdam.console.report;
 
 import io.splashdam.broker.Broker;
-import io.splashdam.broker.ControlPlane;
-import io.splashdam.broker.Problem;
 import io.splashdam.broker.console.Site;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.ListedGroup;
@@ -12,7 +10,9 @@ import io.splashdam.broker.coordinator.transaction.DescribedTransaction;
 import io.splashdam.broker.coordinator.transaction.Transaction;
 import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.disk.DiskSpace;
+import io.splashdam.broker.monitoring.Problem;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.console.http.Waiting;
 import io.splashdam.console.report.NodeReport.Group;
 import io.splashdam.console.report.NodeReport.OpenTransaction;

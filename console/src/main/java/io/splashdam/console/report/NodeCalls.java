@@ -1,7 +1,7 @@
 package io.splashdam.console.report;
 
-import io.splashdam.broker.Peers;
 import io.splashdam.broker.console.Page;
+import io.splashdam.broker.peer.Peers;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.console.http.Json;
 import io.splashdam.console.http.Refusal;

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.access.Authentication;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.history.HistoryFiles;
@@ -7,7 +8,15 @@ import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.LeadershipListener;
+import io.splashdam.broker.peer.ControlPlane;
+import io.splashdam.broker.peer.Peers;
 import io.splashdam.broker.quorum.LocalQuorum;
+import io.splashdam.broker.replica.Handover;
+import io.splashdam.broker.replica.LocalStorage;
+import io.splashdam.broker.replica.Replication;
+import io.splashdam.broker.replica.ReplicationThread;
+import io.splashdam.broker.replica.StateChangeLog;
+import io.splashdam.broker.replica.StepAside;
 import io.splashdam.broker.replication.Reachability;
 import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.supervision.Supervisor;

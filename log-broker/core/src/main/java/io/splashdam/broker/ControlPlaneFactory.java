@@ -2,6 +2,8 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.monitoring.NodeConsole;
+import io.splashdam.broker.peer.ControlPlane;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;

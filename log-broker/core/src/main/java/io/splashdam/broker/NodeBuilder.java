@@ -5,6 +5,7 @@ import io.splashdam.broker.config.BrokerConfigSources;
 import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.peer.ControlPlane;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.access.Authentication;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.log.LogDirectoryConfig;
@@ -7,6 +8,9 @@ import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.LeadershipListener;
+import io.splashdam.broker.peer.ControlPlane;
+import io.splashdam.broker.peer.Peers;
+import io.splashdam.broker.replica.LocalStorage;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;

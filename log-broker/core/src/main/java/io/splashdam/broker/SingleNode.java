@@ -1,12 +1,16 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.access.Authentication;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.controller.LocalController;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.maintenance.SnapshotRequests;
 import io.splashdam.broker.partition.LeadershipListener;
 import io.splashdam.broker.quorum.LocalQuorum;
+import io.splashdam.broker.replica.LocalStorage;
+import io.splashdam.broker.replica.Replicas;
 import io.splashdam.broker.supervision.SupervisedExecutor;
 import io.splashdam.broker.supervision.Supervisor;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.log.disk.MemoryDisk;
+import io.splashdam.broker.peer.ControlPlane;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,7 @@
 package io.splashdam.broker;
 
 import io.splashdam.broker.console.WebConsole;
+import io.splashdam.broker.peer.Peers;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the web console of a broker. Loaded with {@link java.util.ServiceLoader}, because its module is optional. */

@@ -34,8 +34,9 @@ class ArchitectureTest {
     /** The layers from top to bottom. A package may depend on the packages of lower layers only. */
     private static final List<Set<String>> LAYERS = List.of(
             Set.of(""),
-            Set.of("telemetry"),
-            Set.of("console"),
+            Set.of("telemetry", "monitoring"),
+            Set.of("console", "replica", "maintenance", "coordinator.host"),
+            Set.of("peer"),
             Set.of("metrics", "local"),
             Set.of("controller", "coordinator.routing"),
             Set.of("coordinator.group", "coordinator.transaction"),

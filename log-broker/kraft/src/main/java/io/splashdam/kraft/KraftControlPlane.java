@@ -1,6 +1,5 @@
 package io.splashdam.kraft;
 
-import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
@@ -10,6 +9,7 @@ import io.splashdam.broker.controller.MetadataListener;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.broker.replication.IsrChange;
 import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.kraft.concurrent.Components;

@@ -1,9 +1,9 @@
 package io.splashdam.kraft;
 
-import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.kraft.formation.PreviousEpoch;
 import io.splashdam.kraft.formation.QuorumRebuild;
 import java.io.IOException;

@@ -1,9 +1,8 @@
 package io.splashdam.kraft;
 
 import io.splashdam.broker.ControlPlaneFactory;
-import io.splashdam.broker.NodeConsole;
-import io.splashdam.broker.SecuredMarker;
 import io.splashdam.broker.access.AuditLog;
+import io.splashdam.broker.access.SecuredMarker;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
@@ -12,6 +11,7 @@ import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.monitoring.NodeConsole;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.supervision.Progress;
 import io.splashdam.broker.supervision.Progress.Trait;

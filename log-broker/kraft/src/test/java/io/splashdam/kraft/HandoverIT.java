@@ -3,10 +3,10 @@ package io.splashdam.kraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.splashdam.broker.Problem;
-import io.splashdam.broker.Problem.Kind;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.monitoring.Problem;
+import io.splashdam.broker.monitoring.Problem.Kind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;

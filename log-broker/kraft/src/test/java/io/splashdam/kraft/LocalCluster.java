@@ -3,7 +3,6 @@ package io.splashdam.kraft;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
-import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.ListenerFactory.Listener;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.BrokerImage;
@@ -11,6 +10,7 @@ import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.broker.config.SecurityDirectory;
 import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.peer.ControlPlane;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;

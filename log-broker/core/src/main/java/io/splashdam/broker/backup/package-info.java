@@ -7,7 +7,7 @@
  * </pre>
  *
  * Works on files alone and depends on no other package. The broker's part is {@code
- * io.splashdam.broker.SnapshotRequests}.
+ * io.splashdam.broker.maintenance.SnapshotRequests}.
  */
 @NullMarked
 package io.splashdam.broker.backup;

@@ -1,6 +1,5 @@
 package io.splashdam.broker.simulation;
 
-import io.splashdam.broker.ShardLogs;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
@@ -13,6 +12,7 @@ import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.GroupCoordinatorFixture;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
+import io.splashdam.broker.coordinator.host.ShardLogs;
 import io.splashdam.broker.coordinator.transaction.EmbeddedProducerResponse;
 import io.splashdam.broker.coordinator.transaction.InitProducerRequest;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;

@@ -1,9 +1,9 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.Node;
+import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.server.wire.NodeEndpoint;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

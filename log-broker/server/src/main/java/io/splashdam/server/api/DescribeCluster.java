@@ -1,8 +1,8 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.Peers;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.Node;
+import io.splashdam.broker.peer.Peers;
 import io.splashdam.server.wire.TaggedFields;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;

@@ -1,6 +1,5 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.Peers;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.DamagedReplicas;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -13,6 +12,7 @@ import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.DiskSpace;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
+import io.splashdam.broker.peer.Peers;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.server.wire.TaggedFields;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.peer.ControlPlane;
 import org.jspecify.annotations.Nullable;
 
 /**

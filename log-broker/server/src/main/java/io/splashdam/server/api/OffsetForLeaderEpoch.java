@@ -2,12 +2,12 @@ package io.splashdam.server.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.broker.Peers;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.log.EpochEnd;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.peer.Peers;
 import io.splashdam.broker.replication.ReplicaLog;
 import io.splashdam.server.wire.RequestedTopic;
 import io.splashdam.server.wire.TaggedFields;

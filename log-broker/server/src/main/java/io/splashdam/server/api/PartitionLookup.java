@@ -1,6 +1,5 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
@@ -10,6 +9,7 @@ import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.partition.Leadership;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
+import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.server.wire.RequestedTopic;
 import java.util.UUID;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 package io.splashdam.server.api;
 
-import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.broker.partition.Leadership;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.server.wire.FetchRequest;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.splashdam.server.login;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.splashdam.broker.Authentication;
 import io.splashdam.broker.access.AuditLog;
+import io.splashdam.broker.access.Authentication;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.AuthenticationConfig;
 import io.splashdam.broker.config.BrokerConfig;

@@ -1,13 +1,13 @@
 package io.splashdam.server.peer;
 
 import io.netty.buffer.ByteBuf;
-import io.splashdam.broker.Peers;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ReplicationConfig;
 import io.splashdam.broker.follower.LeaderConnection;
 import io.splashdam.broker.log.Deletions;
 import io.splashdam.broker.log.EpochEnd;
 import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.peer.Peers;
 import io.splashdam.server.wire.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

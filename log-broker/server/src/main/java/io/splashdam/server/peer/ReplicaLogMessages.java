@@ -2,8 +2,8 @@ package io.splashdam.server.peer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.broker.Peers;
 import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.peer.Peers;
 import io.splashdam.broker.replication.ReplicaLog;
 import io.splashdam.server.wire.TaggedFields;
 import java.util.HashMap;

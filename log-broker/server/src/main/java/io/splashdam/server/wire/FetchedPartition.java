@@ -1,9 +1,9 @@
 package io.splashdam.server.wire;
 
 import io.netty.buffer.ByteBuf;
-import io.splashdam.broker.Peers;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.Deletions;
+import io.splashdam.broker.peer.Peers;
 import io.splashdam.server.net.Buffers;
 import io.splashdam.server.net.Payload;
 import java.nio.ByteBuffer;

@@ -1,18 +1,18 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.Coordinators;
-import io.splashdam.broker.SimulatedReplication;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.coordinator.GroupListener;
 import io.splashdam.broker.coordinator.group.GroupCoordinatorFixture;
+import io.splashdam.broker.coordinator.host.Coordinators;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
+import io.splashdam.broker.replica.SimulatedReplication;
 import io.splashdam.broker.replication.IsrChannel;
 import io.splashdam.broker.ring.InlineRing;
 import io.splashdam.broker.ring.RingLimits;

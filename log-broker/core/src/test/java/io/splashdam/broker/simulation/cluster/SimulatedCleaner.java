@@ -1,6 +1,5 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.SimulatedReplication;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.cleaner.CleanerConfig;
@@ -8,6 +7,7 @@ import io.splashdam.broker.log.cleaner.LogCleaner;
 import io.splashdam.broker.log.cleaner.LogCleaning;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.replica.SimulatedReplication;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

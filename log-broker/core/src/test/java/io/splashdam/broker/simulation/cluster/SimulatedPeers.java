@@ -1,6 +1,5 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.Peers;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
@@ -14,6 +13,7 @@ import io.splashdam.broker.follower.LeaderConnection.Records;
 import io.splashdam.broker.local.BrokerRequests;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.peer.Peers;
 import io.splashdam.broker.replication.ReplicaLog;
 import java.time.InstantSource;
 import java.util.Collection;
