@@ -40,7 +40,15 @@ class ArchitectureTest {
                     "io.splashdam.app.demo")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.splashdam.broker", "io.splashdam.broker.log..", "io.splashdam.broker.local..");
+            .resideInAnyPackage(
+                    "io.splashdam.broker",
+                    "io.splashdam.broker.log..",
+                    "io.splashdam.broker.local..",
+                    "io.splashdam.broker.coordinator.host",
+                    "io.splashdam.broker.maintenance",
+                    "io.splashdam.broker.monitoring",
+                    "io.splashdam.broker.peer",
+                    "io.splashdam.broker.replica");
 
     @ArchTest
     static final ArchRule theRelocatedKafkaIsTheServersOwn =

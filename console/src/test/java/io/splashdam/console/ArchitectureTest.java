@@ -25,5 +25,13 @@ class ArchitectureTest {
                     "..console.placement")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.splashdam.broker", "io.splashdam.broker.local", "java.nio.file..");
+            .resideInAnyPackage(
+                    "io.splashdam.broker",
+                    "io.splashdam.broker.local",
+                    "io.splashdam.broker.coordinator.host",
+                    "io.splashdam.broker.maintenance",
+                    "io.splashdam.broker.monitoring",
+                    "io.splashdam.broker.peer",
+                    "io.splashdam.broker.replica",
+                    "java.nio.file..");
 }

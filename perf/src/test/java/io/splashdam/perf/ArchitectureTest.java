@@ -34,7 +34,15 @@ class ArchitectureTest {
             .resideOutsideOfPackage("io.splashdam.perf.embedded..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.splashdam.broker", "io.splashdam.broker.local..", "io.splashdam.broker.ring..");
+            .resideInAnyPackage(
+                    "io.splashdam.broker",
+                    "io.splashdam.broker.local..",
+                    "io.splashdam.broker.ring..",
+                    "io.splashdam.broker.coordinator.host",
+                    "io.splashdam.broker.maintenance",
+                    "io.splashdam.broker.monitoring",
+                    "io.splashdam.broker.peer",
+                    "io.splashdam.broker.replica");
 
     /** There is one harness for topologies, which is the package {@code topology}. */
     @ArchTest

@@ -154,6 +154,11 @@ class ArchitectureTest {
             .dependOnClassesThat(resideInAnyPackage(
                             "io.splashdam.broker.local..",
                             "io.splashdam.broker",
+                            "io.splashdam.broker.coordinator.host",
+                            "io.splashdam.broker.maintenance",
+                            "io.splashdam.broker.monitoring",
+                            "io.splashdam.broker.peer",
+                            "io.splashdam.broker.replica",
                             "io.splashdam.broker.record..",
                             "io.splashdam.broker.ring..")
                     // The format of blocks, which the engine shares with the commands and the console.
