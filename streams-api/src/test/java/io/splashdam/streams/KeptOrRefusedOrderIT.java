@@ -11,6 +11,7 @@ import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Branched;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
@@ -18,15 +19,18 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Predicate;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.serde.JsonSerde;
 import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -229,6 +233,27 @@ class KeptOrRefusedOrderIT {
         assertThat(Rig.failureOf(app)).hasMessageContainingAll("Topic in", "offset 0", "Increase -Xmx");
         assertThat(rig.lines.values("out")).isEmpty();
     }
+
+    @Test
+    void limitOfACycleCountsTheBytesOfImmutableValues() throws Exception {
+        rig.lines.writeByKey("in", "k", "v", 1);
+        rig.lines.writeByKey("in", "k", "v", 2);
+        // If the first value were the sample for the others, they would exceed an eighth of the heap.
+        List<Text> texts = new ArrayList<>(Collections.nCopies(30, new Text("x")));
+        texts.set(0, new Text("x".repeat((int) (Runtime.getRuntime().maxMemory() / 500))));
+
+        catchUp(rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> in = builder.stream("in");
+            KTable<String, String> last = in.flatMapValues(value -> texts)
+                    .groupBy((key, text) -> key, Grouped.with(Serdes.String(), JsonSerde.of(Text.class)))
+                    .aggregate(() -> "", (key, text, before) -> "" + text.value().length());
+            in.leftJoin(last, (value, length) -> "" + length).to("out");
+        }));
+
+        assertThat(rig.lines.values("out")).containsExactly("null", "1");
+    }
+
+    record Text(String value) {}
 
     @Test
     void onlyALocalExchangeKeepsAnApplicationFromWaitingForTheResponsesOfAnother() {
