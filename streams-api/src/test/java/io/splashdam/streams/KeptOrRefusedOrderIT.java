@@ -4,6 +4,7 @@ import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
@@ -26,10 +27,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +112,46 @@ class KeptOrRefusedOrderIT {
                 "exchange",
                 "packed",
                 "topic in with 1 and topic rows with 2 partitions");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void topicsOfAListOrPatternNeedTheSameNumberOfPartitionsBeforeAStore(boolean isPattern) throws Exception {
+        rig.grow("rows", 2);
+        expectRefusal(
+                builder -> (isPattern
+                                ? builder.stream(Pattern.compile("in|rows"))
+                                : builder.stream(List.of("in", "rows")))
+                        .groupByKey()
+                        .count(),
+                "exchange",
+                "packed",
+                "topic in with 1 and topic rows with 2 partitions");
+    }
+
+    @Test
+    void newTopicOfAPatternWithOtherPartitionsNeedsARepartitioning() throws Exception {
+        rig.create("day-0");
+        rig.lines.writeByKey("day-0", "d", "a", 1);
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> concatenate(builder.stream(Pattern.compile("day-.*"))));
+        catchUp(app);
+
+        rig.client.createTopic("day-1", 2, Map.of());
+        rig.lines.write(new TopicPartition("day-1", 1), "d", "b", 2);
+        rig.lines.writeByKey("day-0", "d", "c", 3);
+
+        assertThat(Rig.failureOf(app)).hasMessageContainingAll("day-0 with 1 and topic day-1 with 2", "repartition()");
+        catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> concatenate(builder.<String, String>stream(Pattern.compile("day-.*"))
+                        .repartition()),
+                "application.id",
+                "repaired"));
+        assertThat(rig.lines.values("out")).endsWith("abc").doesNotContain("b", "ac");
+    }
+
+    private static void concatenate(KStream<String, String> in) {
+        in.groupByKey().reduce(String::concat).toStream().to("out");
     }
 
     private void expectRefusal(Consumer<StreamsBuilder> topology, String key, String value, String text)

@@ -194,8 +194,7 @@ public record TaskPlan(
 
     /**
      * Refuses merged streams with different numbers of partitions before a store of the DSL. Two tasks would each have a part
-     * of a key's records. Kafka Streams checks only joins. Patterns are left out, because a new
-     * topic of theirs would stop a running application.
+     * of a key's records. Kafka Streams checks only joins. A new topic of a pattern can stop a running application.
      *
      * @throws StartFailure if there are any
      */
@@ -211,9 +210,8 @@ public record TaskPlan(
                         && !Collections.disjoint(user.stores(), part.storesByKey())) {
                     Map<Integer, String> topics = new TreeMap<>();
                     upstream.inTask(List.of(node))
-                            .flatMap(each -> each instanceof SourceNode source && source.pattern() == null
-                                    ? source.topics().stream()
-                                    : Stream.empty())
+                            .flatMap(each ->
+                                    each instanceof SourceNode source ? source.topics().stream() : Stream.empty())
                             .forEach(topic ->
                                     topics.put(count.applyAsInt(topic), topic + " with " + count.applyAsInt(topic)));
                     if (topics.size() > 1) {
