@@ -153,6 +153,17 @@ public final class Expiry {
         return false;
     }
 
+    /** Returns true until the entries from before a change of the time to live have been indexed. */
+    public boolean isIndexing() {
+        restore();
+        return notIndexedFrom != null;
+    }
+
+    /** Returns the size of the store and of its index on the heap. */
+    public long cacheBytes() {
+        return store.cacheBytes() + index.cacheBytes();
+    }
+
     private StateCursor expiredIndexEntries() {
         return index.range(time(firstMs), time(timeMs + 1));
     }

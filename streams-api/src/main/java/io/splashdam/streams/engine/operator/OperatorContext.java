@@ -113,6 +113,9 @@ public interface OperatorContext {
      */
     boolean isCaching();
 
+    /** Returns false if the application has asked for the results of Kafka Streams with {@code processing.order=arrival}. */
+    boolean isOrderOfTime();
+
     /** Returns true if a later operator can observe the order and the number of this node's results. */
     boolean areResultsObserved();
 

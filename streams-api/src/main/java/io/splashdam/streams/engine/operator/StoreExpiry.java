@@ -15,6 +15,9 @@ import java.util.function.IntConsumer;
 public final class StoreExpiry {
     private static final int MAX_PER_COMMIT = 10_000;
 
+    /** The limit for the entries that {@link #forAllExpired} loads, which stay on the heap until the commit. */
+    private static final long MAX_AT_ONCE_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 8, 1 << 30);
+
     private final RawStore store;
     private final Expiry expiry;
     private final String name;
@@ -88,6 +91,25 @@ public final class StoreExpiry {
             if (store.isPresent(slots[i])) {
                 delete.accept(slots[i]);
             }
+        }
+    }
+
+    /**
+     * Calls {@link #forEachExpired} until no expired entry is left, so that no record overtakes a deletion. After a change
+     * of the time to live, all entries are read, so that takes several commits.
+     *
+     * @throws OperatorFailure if the entries are too large
+     */
+    public void forAllExpired(IntConsumer delete) {
+        long maxBytes = expiry.cacheBytes() + MAX_AT_ONCE_BYTES;
+        while (expiry.hasExpired() && !(expiry.isIndexing() && store.isFull())) {
+            if (expiry.cacheBytes() > maxBytes) {
+                String problem = "more than " + MAX_AT_ONCE_BYTES + " bytes of store " + store.name()
+                        + " reach their time to live at once, and a later operator needs the deletions in order."
+                        + " The limit is an eighth of the heap, and at most 1 GB. Increase -Xmx, or set processing.order=arrival";
+                throw new OperatorFailure(name, null, new IllegalStateException(problem));
+            }
+            forEachExpired(delete);
         }
     }
 

@@ -641,6 +641,11 @@ public final class TaskBuilder {
         }
 
         @Override
+        public boolean isOrderOfTime() {
+            return TaskBuilder.this.isOrderOfTime();
+        }
+
+        @Override
         public boolean areResultsObserved() {
             return part.childrenOf(node.name()).stream().anyMatch(child -> order.needsOrder(part, child.name()));
         }

@@ -60,6 +60,10 @@ public final class TableState {
     private final Drops drops;
     private final boolean isCaching;
     private final boolean isOldValueSent;
+
+    /** True if the place of a deletion among the other records must not depend on when commits happen. */
+    private final boolean expiresAtOnce;
+
     private final boolean isInitialValueOld;
     private final CachedChanges cached;
     private final ByteSink key = new ByteSink(64);
@@ -84,9 +88,9 @@ public final class TableState {
         if (isOldValueSent && isCaching) {
             this.store.keepCommittedValues();
         }
-        if (expiry != null && context.areResultsObserved()) {
-            // The place of a deletion among the other records must not depend on when commits happen.
-            context.punctuations().addExpiration(context.name(), this::flushIfExpired);
+        this.expiresAtOnce = expiry != null && context.areResultsObserved() && context.isOrderOfTime();
+        if (expiresAtOnce) {
+            context.punctuations().addExpiration(context.name(), this::deleteAllExpired);
         }
     }
 
@@ -230,15 +234,18 @@ public final class TableState {
         }
     }
 
-    /** Returns true if the next commit has expired rows to delete; see {@link Operator#onWatermark}. */
+    /** Returns true if rows have expired; see {@link Operator#onWatermark}. */
     boolean onWatermark(long watermarkMs) {
-        return expiry != null && expiry.onWatermark(watermarkMs);
+        boolean hasExpired = expiry != null && expiry.onWatermark(watermarkMs);
+        if (hasExpired && expiresAtOnce) {
+            deleteAllExpired();
+        }
+        return hasExpired;
     }
 
-    private void flushIfExpired() {
-        // Beyond the memory limit of the store, the remaining rows have to wait for a commit.
-        for (boolean hasRoom = true; hasRoom && expiry != null && expiry.hasExpired(); hasRoom = !store.isFull()) {
-            flush();
+    private void deleteAllExpired() {
+        if (expiry != null && expiry.hasExpired()) {
+            expiry.forAllExpired(slot -> deleteExpired(expiry, slot));
         }
     }
 
