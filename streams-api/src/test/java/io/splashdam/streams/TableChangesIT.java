@@ -7,6 +7,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.Watermarks;
@@ -15,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Later operators get each change of a table once and at its place, also if it expires, is joined or is restored. */
 class TableChangesIT {
     private final Rig rig;
+    private final Map<String, Long> counts = new ConcurrentHashMap<>();
 
     TableChangesIT(@TempDir Path temp) {
         rig = new Rig(temp);
@@ -86,5 +90,84 @@ class TableChangesIT {
 
         assertThat(Rig.failureOf(app)).hasMessageContainingAll("store expiring", "Increase -Xmx");
         assertThat(rig.lines.records("out")).isZero();
+    }
+
+    private static KTable<String, String> rows(StreamsBuilder builder) {
+        return builder.<String, String>stream("rows")
+                .mapValues(value -> value.equals("deleted") ? null : value)
+                .toTable();
+    }
+
+    private void writeRows() {
+        List.of("a", "b", "c", "d").forEach(key -> rig.lines.writeByKey("rows", key, "old", 1));
+        List.of("a", "b", "c", "d").forEach(key -> rig.lines.writeByKey("rows", key, "new", 2));
+        rig.lines.writeByKey("rows", "a", "deleted", 3);
+    }
+
+    private static KTable<String, String> derived(KTable<String, String> rows, String how) {
+        return switch (how) {
+            case "filter" -> rows.filter((key, value) -> !value.isEmpty());
+            case "mapValues" -> rows.mapValues(value -> value);
+            default -> rows.mapValues(value -> value, Materialized.as("mapped"));
+        };
+    }
+
+    private void countByValue(KTable<String, String> table) {
+        table.groupBy((key, value) -> KeyValue.pair(value, key))
+                .count()
+                .toStream()
+                .foreach((value, count) -> counts.compute(value, (any, before) -> count == 0 ? null : count));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"filter", "mapValues", "store"})
+    void joinOfATableWithItselfNeedsAStoreToCountEachRowOnce(String how) throws Exception {
+        writeRows();
+        KafkaStreams refused = rig.start(Mode.EMBEDDED, builder -> {
+            KTable<String, String> rows = rows(builder);
+            countByValue(rows.join(derived(rows, how), String::concat));
+        });
+        assertThat(Rig.failureOf(refused)).hasMessageContainingAll("TableChangesIT.java", "Materialized");
+        refused.close();
+
+        catchUp(rig.start(Mode.EMBEDDED, builder -> {
+            KTable<String, String> rows = rows(builder);
+            countByValue(rows.join(
+                    derived(rows, how), String::concat, Materialized.with(Serdes.String(), Serdes.String())));
+        }));
+
+        assertThat(counts).isEqualTo(Map.of("newnew", 3L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"filter", "mapValues", "store"})
+    void joinOfATableWithItselfForwardsDeletions(String how) throws Exception {
+        writeRows();
+
+        catchUp(rig.start(Mode.EMBEDDED, builder -> {
+            KTable<String, String> rows = rows(builder);
+            rows.join(derived(rows, how), String::concat)
+                    .toStream()
+                    .filter((key, value) -> value == null)
+                    .mapValues((key, value) -> key)
+                    .to("out");
+        }));
+
+        assertThat(rig.lines.values("out")).containsOnly("a");
+    }
+
+    @Test
+    void expiredRowOfAJoinIsSubtractedOnce() throws Exception {
+        List.of("a", "b", "c", "d").forEach(key -> rig.lines.writeByKey("others", key, "!", 0));
+        rig.lines.writeByKey("rows", "a", "old", 1);
+        List.of("b", "c", "d").forEach(key -> rig.lines.writeByKey("rows", key, "old", 9_000));
+        rig.lines.writeByKey("rows", "a", "new", 11_000);
+
+        catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> countByValue(
+                        rows(builder).join(builder.<String, String>table("others"), String::concat, expiring()))));
+
+        assertThat(counts).isEqualTo(Map.of("old!", 3L, "new!", 1L));
     }
 }

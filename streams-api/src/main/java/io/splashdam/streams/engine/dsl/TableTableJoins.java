@@ -8,11 +8,11 @@ import io.splashdam.streams.engine.operator.table.TableSource;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.ValueJoiner;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
@@ -62,8 +62,8 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
         String joinThis = graph.name(named, "-join-this", "KTABLE-JOINTHIS-");
         String joinOther = graph.name(named, "-join-other", "KTABLE-JOINOTHER-");
         TableRequirements demand = new TableRequirements();
-        addSide(joinThis, left.node(), right.origin().view(), true, demand);
-        addSide(joinOther, right.node(), left.origin().view(), false, demand);
+        addSide(joinThis, true, demand, store != null);
+        addSide(joinOther, false, demand, store != null);
         Serde<K> keys =
                 materialized != null && materialized.keySerde() != null ? materialized.keySerde() : left.keySerde();
         Serde<R> values = materialized == null ? null : materialized.valueSerde();
@@ -86,14 +86,27 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
         return new DslTable<>(graph, merge, keys, values, store, origin.askingToo(joined));
     }
 
-    private void addSide(String name, String parent, TableView other, boolean isLeft, TableRequirements demand) {
-        boolean sharesStore = !Collections.disjoint(
-                left.origin().view().stores(), right.origin().view().stores());
+    private void addSide(String name, boolean isLeft, TableRequirements demand, boolean isStored) {
+        TableView other = (isLeft ? right : left).origin().view();
+        boolean areRelated = isBehindStoreOf(left, right) || isBehindStoreOf(right, left);
+        OperatorFactory side = context -> {
+            // Each side would compute the old result with the new value of the other side.
+            if (areRelated && !isStored && demand.isOldValueRequired() && context.isOrderOfTime()) {
+                throw new TopologyException("both tables of " + context.label(name) + " are derived from"
+                        + " one table, and a later operator needs the rows that its results replace. Give the join a store"
+                        + " with Materialized, or compute its result with mapValues");
+            }
+            return TableTableJoin.of(other, join, isLeft, areRelated, demand).create(context);
+        };
         graph.add(new ProcessorNode(
-                name,
-                List.of(parent),
-                TableTableJoin.of(other, join, isLeft, sharesStore, demand).withOrderUse(OrderUse.LOOKS_UP),
-                other.stores()));
+                name, List.of((isLeft ? left : right).node()), side.withOrderUse(OrderUse.LOOKS_UP), other.stores()));
+    }
+
+    /** Returns true if a change of one table can arrive after a lookup in the other table has begun to see its cause. */
+    private boolean isBehindStoreOf(DslTable<K, ?> table, DslTable<K, ?> other) {
+        return graph.builder()
+                .edit()
+                .isBehindWriter(table.node(), other.origin().view().stores());
     }
 
     private void addMerge(String name, String joinThis, String joinOther, OperatorFactory factory) {

@@ -11,7 +11,6 @@ import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.TopologyNode;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -243,10 +242,7 @@ final class Observers {
         return stores.isEmpty()
                 ? Stream.empty()
                 : node.part.subTopology().nodes().stream()
-                        .filter(other -> other instanceof ProcessorNode user
-                                && user.operator().orderUse() != OrderUse.LOOKS_UP
-                                && !user.operator().joinsWithTable()
-                                && !Collections.disjoint(stores, user.stores()))
+                        .filter(other -> other instanceof ProcessorNode user && user.mayWrite(stores))
                         .map(other -> new Node(node.part, other.name()));
     }
 }

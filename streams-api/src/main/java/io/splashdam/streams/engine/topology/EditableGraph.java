@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -62,15 +63,22 @@ public final class EditableGraph {
 
     /** Returns a node and all nodes whose records reach it, also through repartition topics, depth first. */
     public Set<String> withAncestors(String name) {
-        Set<String> found = new LinkedHashSet<>();
-        addWithAncestors(name, found);
-        return found;
+        return addWithAncestors(name, this::upstream, new LinkedHashSet<>());
     }
 
-    private void addWithAncestors(String name, Set<String> found) {
+    /** Returns true if a node, or one before it in the same task, may write one of some stores. */
+    public boolean isBehindWriter(String name, List<String> stores) {
+        Function<String, List<String>> parents =
+                each -> nodes.get(each) instanceof SourceNode ? List.of() : upstream(each);
+        return addWithAncestors(name, parents, new LinkedHashSet<>()).stream()
+                .anyMatch(each -> nodes.get(each) instanceof ProcessorNode node && node.mayWrite(stores));
+    }
+
+    private static Set<String> addWithAncestors(String name, Function<String, List<String>> before, Set<String> found) {
         if (found.add(name)) {
-            upstream(name).forEach(parent -> addWithAncestors(parent, found));
+            before.apply(name).forEach(parent -> addWithAncestors(parent, before, found));
         }
+        return found;
     }
 
     /** Replaces the node that has the same name. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.topology;
 
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -19,5 +20,12 @@ public record ProcessorNode(String name, List<String> parents, OperatorSpec oper
     /** Returns true if the node may look up the records of one input in a store that another input fills. */
     public boolean mayJoinWithTable() {
         return operator.joinsWithTable() || (operator.isCustom() && !stores.isEmpty());
+    }
+
+    /** Returns true if the node uses one of some stores, and not only for lookups. */
+    public boolean mayWrite(List<String> anyOf) {
+        return operator.orderUse() != OperatorSpec.OrderUse.LOOKS_UP
+                && !operator.joinsWithTable()
+                && !Collections.disjoint(stores, anyOf);
     }
 }

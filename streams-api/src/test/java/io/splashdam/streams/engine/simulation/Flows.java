@@ -5,11 +5,15 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Holds the streams and tables of an application that is being generated. An operator takes its inputs from here, and
@@ -28,6 +32,9 @@ final class Flows {
     private final List<Flow> all = new ArrayList<>();
     private final Set<Flow> unused = new LinkedHashSet<>();
     private final List<Flow> taken = new ArrayList<>();
+
+    /** For the name of each result, the inputs from which it is derived. */
+    private final Map<String, Set<String>> inputs = new HashMap<>();
 
     /**
      * Represents either a stream or a table.
@@ -113,10 +120,21 @@ final class Flows {
     /** Adds a line for an operator and the inputs that it has taken. Returns the name of its result. */
     String describe(String operator) {
         String name = newName();
+        inputs.put(name, taken.stream().flatMap(flow -> inputsOf(flow).stream()).collect(Collectors.toSet()));
         pipeline.description()
                 .add("  " + name + " = " + operator
                         + taken.stream().map(Flow::name).toList());
         return name;
+    }
+
+    private Set<String> inputsOf(Flow flow) {
+        Set<String> found = inputs.getOrDefault(flow.name(), Set.of());
+        return found.isEmpty() ? Set.of(flow.name()) : found;
+    }
+
+    /** Returns true if the two inputs that the current operator has taken are derived from a common one. */
+    boolean areTakenRelated() {
+        return !Collections.disjoint(inputsOf(taken.get(0)), inputsOf(taken.get(1)));
     }
 
     /** Returns a name that is unique until the next operator is described. */

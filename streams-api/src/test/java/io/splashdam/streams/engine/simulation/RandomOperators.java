@@ -186,11 +186,27 @@ final class RandomOperators {
     private void joinTables() {
         KTable<String, String> left = flows.table();
         KTable<String, String> right = flows.table();
-        switch (random.nextInt(5)) {
-            case 0 -> flows.add("join", left.join(right, Values::combine));
-            case 1 -> flows.add("leftJoin", left.leftJoin(right, Values::combine));
-            case 2 -> flows.add("outerJoin", left.outerJoin(right, Values::combine));
-            default -> joinByForeignKey(left, right);
+        int kind = random.nextInt(5);
+        if (kind > 2) {
+            joinByForeignKey(left, right);
+        } else if (flows.areTakenRelated()) {
+            joinWithStore(kind, left, right);
+        } else {
+            switch (kind) {
+                case 0 -> flows.add("join", left.join(right, Values::combine));
+                case 1 -> flows.add("leftJoin", left.leftJoin(right, Values::combine));
+                default -> flows.add("outerJoin", left.outerJoin(right, Values::combine));
+            }
+        }
+    }
+
+    /** Without a store, a join of related tables is refused if a later operator needs its old values. */
+    private void joinWithStore(int kind, KTable<String, String> left, KTable<String, String> right) {
+        Materialized<String, String, KeyValueStore<Bytes, byte[]>> store = Materialized.as(flows.newName());
+        switch (kind) {
+            case 0 -> flows.add("join with store", left.join(right, Values::combine, store));
+            case 1 -> flows.add("leftJoin with store", left.leftJoin(right, Values::combine, store));
+            default -> flows.add("outerJoin with store", left.outerJoin(right, Values::combine, store));
         }
     }
 

@@ -61,7 +61,7 @@ public final class TableTableJoin implements Operator {
             Join join,
             boolean isLeft,
             boolean isOldValueSent,
-            boolean sharesStore) {
+            boolean areRelated) {
         this.output = context.output();
         this.drops = context.drops();
         this.other = other.open(context);
@@ -69,19 +69,19 @@ public final class TableTableJoin implements Operator {
         this.isLeft = isLeft;
         this.isOldValueSent = isOldValueSent;
         boolean mayBeCached = context.isCaching() && !context.commitsEachRecord() && !context.areResultsObserved();
-        this.isOtherAhead = (mayBeCached || sharesStore) && !Profile.isKafkaStreams();
+        this.isOtherAhead = (mayBeCached || areRelated) && !Profile.isKafkaStreams();
     }
 
     /**
      * Returns a factory for one side of the join.
      *
      * @param isLeft true for the table on which the join was called
-     * @param sharesStore true if both sides are read from one store, as a table and its filter are
+     * @param areRelated true if one change reaches both sides, as with a table and its filter
      */
     public static OperatorFactory of(
-            TableView other, Join join, boolean isLeft, boolean sharesStore, TableRequirements requirements) {
+            TableView other, Join join, boolean isLeft, boolean areRelated, TableRequirements requirements) {
         return context ->
-                new TableTableJoin(context, other, join, isLeft, requirements.isOldValueRequired(), sharesStore);
+                new TableTableJoin(context, other, join, isLeft, requirements.isOldValueRequired(), areRelated);
     }
 
     @Override

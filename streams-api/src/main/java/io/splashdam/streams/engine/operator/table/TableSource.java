@@ -44,12 +44,12 @@ public final class TableSource implements Operator {
     }
 
     /**
-     * Returns a factory for an operator that keeps the result of a join in a store. Without a cache, it forwards the
-     * replaced value of each incoming change, not the value in the store.
+     * Returns a factory for an operator that keeps the result of a join in a store. Without a cache, Kafka Streams
+     * forwards the replaced value of each incoming change, which the table may never have had. So does the order of arrival.
      */
     public static OperatorFactory ofChanges(AggregateStore store, TableRequirements requirements) {
         return OperatorFactory.withoutUserCode(
-                context -> new TableSource(new TableState(context, store, requirements), true));
+                context -> new TableSource(new TableState(context, store, requirements), !context.isOrderOfTime()));
     }
 
     @Override

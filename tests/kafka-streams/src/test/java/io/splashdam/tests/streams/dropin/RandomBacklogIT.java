@@ -263,7 +263,8 @@ class RandomBacklogIT {
     /** Tests for the differences of {@code processing.order=time} that docs/compatibility.md lists. */
     private static boolean differsOnPurpose(Backlog backlog, String exchange) {
         String inMemory = "local".equals(exchange) ? "|-repartition|-subscription-" : "";
-        return backlog.toString().matches("(?si).*(OUTERSHARED|shared-join|session" + inMemory + ").*");
+        return backlog.toString()
+                .matches("(?si).*(OUTERSHARED|shared-join|session|table-table join" + inMemory + ").*");
     }
 
     /** Chooses settings that must not change a result. */
