@@ -18,6 +18,7 @@ import io.splashdam.streams.engine.processor.ProcessorOperator;
 import io.splashdam.streams.engine.stores.AddedStore;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.errors.TopologyException;
@@ -184,7 +185,9 @@ public class StreamsBuilder {
                 values,
                 OffsetReset.of(consumed.resetPolicy()),
                 UserChoices.times(consumed.timestampExtractor())));
-        if (!materialized.shape().isExpiring()) {
+        // The input has neither the deletions of expired rows, nor the extracted times and the clock of a history.
+        boolean hasClock = materialized.shape().kind() == StoreShape.Kind.VERSIONED && !Profile.isKafkaStreams();
+        if (!materialized.shape().isExpiring() && !hasClock) {
             graph.addTopicOfTable(store, topic);
         }
         return graph.sourceTable(

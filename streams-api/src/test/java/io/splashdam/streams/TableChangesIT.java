@@ -12,11 +12,14 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.state.KeyValueStore;
+import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
@@ -132,8 +135,8 @@ class TableChangesIT {
 
         catchUp(rig.start(Mode.EMBEDDED, builder -> {
             KTable<String, String> rows = rows(builder);
-            countByValue(rows.join(
-                    derived(rows, how), String::concat, Materialized.with(Serdes.String(), Serdes.String())));
+            countByValue(
+                    rows.join(derived(rows, how), String::concat, Materialized.with(Serdes.String(), Serdes.String())));
         }));
 
         assertThat(counts).isEqualTo(Map.of("newnew", 3L));
@@ -169,5 +172,42 @@ class TableChangesIT {
                         rows(builder).join(builder.<String, String>table("others"), String::concat, expiring()))));
 
         assertThat(counts).isEqualTo(Map.of("old!", 3L, "new!", 1L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"future", "extractor"})
+    void versionedTableIsRestoredWithItsTimesDespiteTheOptimization(String cause, @TempDir Path empty)
+            throws Exception {
+        long futureMs = System.currentTimeMillis() + 1_800_000;
+        boolean isFuture = cause.equals("future");
+        List<String> keys = List.of("a", "b", "c", "d");
+        keys.forEach(key -> rig.lines.writeByKey("rows", key + key, "@9", isFuture ? futureMs : 1));
+        keys.forEach(key -> rig.lines.writeByKey("rows", key, "@5", isFuture ? 90 : 500));
+        Consumed<String, String> plain = Consumed.as("source");
+        Consumer<StreamsBuilder> topology = builder -> builder.<String, String>stream("others")
+                .join(
+                        builder.table(
+                                "rows",
+                                isFuture ? plain : plain.withTimestampExtractor((record, previous) -> 0L),
+                                Materialized.as(
+                                        Stores.persistentVersionedKeyValueStore("prices", Duration.ofMinutes(1)))),
+                        String::concat)
+                .to("out");
+        Properties settings = rig.settings("topology.optimization", "all", "timestamp.ahead.max.ms", 0);
+        run(topology, settings);
+
+        keys.forEach(key -> rig.lines.writeByKey("others", key, "order", 100));
+        settings.put("state.dir", empty.toString());
+        run(topology, settings);
+
+        assertThat(rig.lines.values("out")).hasSize(4).containsOnly("order@5");
+    }
+
+    private void run(Consumer<StreamsBuilder> topology, Properties settings) throws InterruptedException {
+        StreamsBuilder builder = new StreamsBuilder();
+        topology.accept(builder);
+        try (KafkaStreams app = rig.start(Mode.EMBEDDED, builder.build(settings), settings)) {
+            catchUp(app);
+        }
     }
 }
