@@ -18,8 +18,10 @@ import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Predicate;
+import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.serde.JsonSerde;
 import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
@@ -28,6 +30,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -289,7 +293,8 @@ class KeptOrRefusedOrderIT {
             KStream<String, String> in = builder.stream("in");
             KTable<String, String> last = in.flatMapValues(value -> texts)
                     .groupBy((key, text) -> key, Grouped.with(Serdes.String(), JsonSerde.of(Text.class)))
-                    .aggregate(() -> "", (key, text, before) -> "" + text.value().length());
+                    .aggregate(
+                            () -> "", (key, text, before) -> "" + text.value().length());
             in.leftJoin(last, (value, length) -> "" + length).to("out");
         }));
 
@@ -422,6 +427,36 @@ class KeptOrRefusedOrderIT {
         }));
 
         assertThat(rig.lines.values("out")).containsExactly("-20");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"map", "selectKey", "partitioner", "global join"})
+    void operatorThatRoutesUpdatesByValueSeesEachOfThemInABacklog(String operator) throws Exception {
+        rig.grow("in", 2);
+        rig.lines.writeByKey("rows", "ab", "!", 0);
+        for (String key : List.of("a", "d")) {
+            List.of("a", "b", "c").forEach(letter -> rig.lines.writeByKey("in", key, letter, 1));
+        }
+        StreamPartitioner<String, String> onlyAb =
+                (topic, key, word, count) -> Optional.of(word.equals("ab") ? Set.of(0) : Set.of());
+
+        catchUp(rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> words = builder.<String, String>stream("in")
+                    .groupByKey()
+                    .reduce(String::concat)
+                    .toStream();
+            switch (operator) {
+                case "map" ->
+                    words.map((key, word) -> KeyValue.pair(word, word)).to("out");
+                case "selectKey" -> words.selectKey((key, word) -> word).to("out");
+                case "partitioner" -> words.to("out", Produced.streamPartitioner(onlyAb));
+                default ->
+                    words.join(builder.globalTable("rows"), (key, word) -> word, (word, row) -> word)
+                            .to("out");
+            }
+        }));
+
+        assertThat(rig.lines.values("out")).filteredOn("ab"::equals).hasSize(2);
     }
 
     @Test

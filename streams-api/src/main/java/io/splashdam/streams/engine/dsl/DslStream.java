@@ -17,7 +17,6 @@ import io.splashdam.streams.engine.operator.SelectKey;
 import io.splashdam.streams.engine.processor.ProcessorOperator;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SinkTopicExtractor;
@@ -122,11 +121,8 @@ public final class DslStream<K, V> implements KStream<K, V> {
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> mapper, Named named) {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (KeyValueMapper<@Nullable Object, @Nullable Object, KeyValue<?, ?>>) (KeyValueMapper<?, ?, ?>) mapper;
-        String name = add(
-                given(named),
-                "KSTREAM-MAP-",
-                FlatMap.of((key, value) -> List.of(entry(map.apply(key, value))))
-                        .withOrderUse(OrderUse.CHANGES_KEYS));
+        String name =
+                add(given(named), "KSTREAM-MAP-", FlatMap.of((key, value) -> List.of(entry(map.apply(key, value)))));
         graph.merger().addKeyChange(name);
         return new DslStream<>(graph, name, null, null, true);
     }

@@ -42,7 +42,7 @@ public final class FlatMap implements StatelessOperator {
                                                     Map.Entry<? extends @Nullable Object, ? extends @Nullable Object>>>
                     mapper) {
         OperatorFactory plain = context -> new FlatMap(context.output(), mapper);
-        return plain.withOrderUse(OrderUse.SELECTS_AND_CHANGES_KEYS);
+        return plain.withOrderUse(OrderUse.CHANGES_KEYS);
     }
 
     @Override

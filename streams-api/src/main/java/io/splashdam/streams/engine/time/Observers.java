@@ -137,10 +137,13 @@ final class Observers {
                 };
     }
 
-    /** A filter for negative balances must see the balance -20, although the next record of the same commit makes it 30. */
+    /**
+     * A filter for negative balances must see the balance -20, although the next record of the same commit makes it 30. So
+     * must a function that may choose a key, topic or partition by the value (ADR 117).
+     */
     private boolean selectsUpdates(Node node) {
-        boolean isSelecting = uses(node, OrderUse.SELECTS, OrderUse.SELECTS_AND_CHANGES_KEYS)
-                || (nodes.get(node) instanceof SinkNode sink && sink.topicExtractor() != null);
+        boolean isSelecting = uses(node, OrderUse.SELECTS, OrderUse.CHANGES_KEYS)
+                || (nodes.get(node) instanceof SinkNode sink && sink.mayRouteByValue());
         return isSelecting
                 && PipelineGraph.reach(List.of(node), each -> keepsState(each) ? Stream.empty() : before(each)).stream()
                         .anyMatch(each -> uses(each, OrderUse.STREAMS_UPDATES));
@@ -176,8 +179,7 @@ final class Observers {
             return application.isOutline() || application.topology().isRepartition(sink.topic());
         }
         return nodes.get(node) instanceof ProcessorNode processor
-                && (processor.operator().isCustom()
-                        || uses(node, OrderUse.CHANGES_KEYS, OrderUse.SELECTS_AND_CHANGES_KEYS));
+                && (processor.operator().isCustom() || uses(node, OrderUse.CHANGES_KEYS));
     }
 
     private boolean keepsState(Node node) {

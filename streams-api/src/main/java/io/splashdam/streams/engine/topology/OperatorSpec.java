@@ -17,12 +17,10 @@ public interface OperatorSpec {
         /** Like {@link #CONVERGES}, but it only reads the stores of other operators. */
         LOOKS_UP,
 
-        /** It has no store, but its new keys can bring the records of different tasks together. */
-        CHANGES_KEYS,
         /** It has no store, but decides whether a record continues. Merged updates of a table would change its results. */
         SELECTS,
-        /** It does both of these. */
-        SELECTS_AND_CHANGES_KEYS,
+        /** Like {@link #SELECTS}, and its new keys can bring the records of different tasks together. */
+        CHANGES_KEYS,
         /** It turns the updates of a table into a stream. */
         STREAMS_UPDATES,
         /** It only holds each record until the wall clock reaches its time, whatever its key is. */

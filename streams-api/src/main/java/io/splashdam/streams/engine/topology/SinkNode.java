@@ -37,6 +37,11 @@ public record SinkNode(
         parents = List.copyOf(parents);
     }
 
+    /** Returns true if a function chooses the topic or the partition, and gets the value for that. */
+    public boolean mayRouteByValue() {
+        return topicExtractor != null || (partitioner != null && partitioner.getsValues());
+    }
+
     SinkNode withTopic(String other) {
         return new SinkNode(name, parents, other, keySerde, valueSerde, partitioner, topicExtractor);
     }

@@ -4,4 +4,9 @@ package io.splashdam.streams.engine.topology;
  * Chooses the partition of each record that a sink writes. The graph only stores it; the package {@code operator} knows
  * how to call it.
  */
-public interface SinkPartitioner {}
+public interface SinkPartitioner {
+    /** Returns false if the partition depends only on the key. */
+    default boolean getsValues() {
+        return true;
+    }
+}

@@ -213,10 +213,16 @@ final class Flows {
             if (flow.table() != null && pipeline.partitions().size() % 3 == 0) {
                 String selected = topic("out", 1);
                 pipeline.outputs().put(selected, Pipeline.Kind.SEQUENCE);
-                table.toStream()
-                        .filter((key, value) -> Values.hash("" + value, 0, 3) == 0)
-                        .to(selected);
-                describe("toStream, filter, to " + selected);
+                if (pipeline.partitions().size() % 2 == 0) {
+                    table.toStream()
+                            .filter((key, value) -> Values.hash("" + value, 0, 3) == 0)
+                            .to(selected);
+                    describe("toStream, filter, to " + selected);
+                } else {
+                    table.toStream((key, value) -> key + Values.hash("" + value, 0, 3))
+                            .to(selected);
+                    describe("toStream, selectKey, to " + selected);
+                }
             }
         }
         return builder.build().snapshot();

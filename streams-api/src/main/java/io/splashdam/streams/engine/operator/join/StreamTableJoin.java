@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,8 @@ public final class StreamTableJoin implements Operator {
             BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf,
             boolean isLeft,
             Joiner joiner) {
-        return context -> new StreamTableJoin(context, table, keyOf, isLeft, joiner);
+        OperatorFactory plain = context -> new StreamTableJoin(context, table, keyOf, isLeft, joiner);
+        return plain.withOrderUse(OrderUse.SELECTS);
     }
 
     @Override
