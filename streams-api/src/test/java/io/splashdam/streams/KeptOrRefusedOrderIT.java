@@ -22,6 +22,7 @@ import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.processor.StreamPartitioner;
+import io.splashdam.streams.serde.ImmutableSerde;
 import io.splashdam.streams.serde.JsonSerde;
 import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -286,22 +288,22 @@ class KeptOrRefusedOrderIT {
         rig.lines.writeByKey("in", "k", "v", 1);
         rig.lines.writeByKey("in", "k", "v", 2);
         // If the first value were the sample for the others, they would exceed an eighth of the heap.
-        List<Text> texts = new ArrayList<>(Collections.nCopies(30, new Text("x")));
-        texts.set(0, new Text("x".repeat((int) (Runtime.getRuntime().maxMemory() / 500))));
+        List<Text> texts = new ArrayList<>(Collections.nCopies(30, new Text(List.of("x"))));
+        texts.set(0, new Text(List.of("x".repeat((int) (Runtime.getRuntime().maxMemory() / 500)))));
+        Serde<Text> immutable = ImmutableSerde.of(JsonSerde.of(Text.class));
 
         catchUp(rig.start(Mode.EMBEDDED, builder -> {
             KStream<String, String> in = builder.stream("in");
             KTable<String, String> last = in.flatMapValues(value -> texts)
-                    .groupBy((key, text) -> key, Grouped.with(Serdes.String(), JsonSerde.of(Text.class)))
-                    .aggregate(
-                            () -> "", (key, text, before) -> "" + text.value().length());
-            in.leftJoin(last, (value, length) -> "" + length).to("out");
+                    .groupBy((key, text) -> key, Grouped.with(Serdes.String(), immutable))
+                    .aggregate(() -> "", (key, text, before) -> text.words().get(0));
+            in.leftJoin(last, (value, word) -> "" + word).to("out");
         }));
 
-        assertThat(rig.lines.values("out")).containsExactly("null", "1");
+        assertThat(rig.lines.values("out")).containsExactly("null", "x");
     }
 
-    record Text(String value) {}
+    record Text(List<String> words) {}
 
     @Test
     void onlyALocalExchangeKeepsAnApplicationFromWaitingForTheResponsesOfAnother() {
