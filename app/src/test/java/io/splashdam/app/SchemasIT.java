@@ -125,6 +125,16 @@ class SchemasIT {
     }
 
     @Test
+    void numbersCauseNoWarningAboutARegistryThatIsAway() {
+        ok(broker.withInput(0x0104_6162L + "\n", "produce -t counts --value-format long"));
+        ok(broker.withInput("0000000001046162\n000000000106616263\n", "produce -t names --value-format hex"));
+        broker.splashdam().broker().schemaRegistry().close();
+
+        assertThat(broker.run("consume -t counts --from-beginning -e").err()).isEmpty();
+        assertThat(broker.run("consume -t names --from-beginning -e").err()).containsOnlyOnce("printed as bytes");
+    }
+
+    @Test
     void subjectsAreCheckedDescribedAndDeleted() throws IOException {
         register("orders-value", "order.avsc");
         String other = " orders-value " + folder.resolve("other.avsc");

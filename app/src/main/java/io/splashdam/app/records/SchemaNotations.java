@@ -1,10 +1,9 @@
 package io.splashdam.app.records;
 
 import io.splashdam.app.registry.RegistryOptions;
-import io.splashdam.schemas.client.RecordJson;
 import io.splashdam.schemas.client.RegistryClient;
-import io.splashdam.schemas.client.RegistryRefusal;
 import io.splashdam.schemas.client.RegistryUnavailableException;
+import io.splashdam.schemas.client.SchemaReader;
 import io.splashdam.schemas.client.WireFormat;
 import io.splashdam.shell.ByteFormat;
 import io.splashdam.shell.CommandFailure;
@@ -12,10 +11,6 @@ import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.Notation;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
@@ -25,14 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class SchemaNotations {
     private static final int TIMEOUT_MS = 15_000;
-    private static final int MAX_UNKNOWN_IDS = 100_000;
 
     private final RegistryOptions options;
     private final ConnectOptions connect;
     private final PrintStream err;
-    private final Map<String, Boolean> subjects = new HashMap<>();
-    private final Set<Integer> unknownIds = new HashSet<>();
-    private @Nullable RegistryClient registry;
+    private @Nullable SchemaReader registry;
+    private @Nullable String whyNoRegistry;
     private boolean hasSearched;
     private boolean hasWarned;
 
@@ -45,7 +38,7 @@ final class SchemaNotations {
     /**
      * Returns a notation that uses another one for all bytes that it cannot decode.
      *
-     * @param subject must exist for eight bytes to be decoded, because they may be a number; null if they are none
+     * @param subject tells eight bytes with a schema from a number; null if the bytes cannot be a number
      */
     Notation around(Notation otherwise, @Nullable String subject) {
         return new Notation() {
@@ -65,51 +58,49 @@ final class SchemaNotations {
 
     /** Returns null if there is no registry. */
     @Nullable
-    RegistryClient registry() {
+    SchemaReader registry() {
         if (!hasSearched) {
             hasSearched = true;
             try {
-                registry = options.find(connect, TIMEOUT_MS);
+                RegistryClient client = options.find(connect, TIMEOUT_MS);
+                registry = client == null ? null : new SchemaReader(client);
             } catch (CommandFailure e) {
                 if (options.isGiven(connect)) {
                     throw e;
                 }
-                err.println("records with schemas are printed as bytes: " + e.line());
+                whyNoRegistry = e.line();
             }
         }
         return registry;
     }
 
     private byte @Nullable [] decode(byte[] bytes, @Nullable String subject) {
-        RegistryClient client =
-                WireFormat.mayHaveId(bytes) && !unknownIds.contains(WireFormat.id(bytes)) ? registry() : null;
+        if (!WireFormat.mayHaveId(bytes)) {
+            return null;
+        }
         try {
-            if (client == null || (bytes.length == Long.BYTES && subject != null && !exists(client, subject))) {
-                return null;
+            SchemaReader reader = registry();
+            String json = reader == null ? null : reader.toJson(bytes, subject);
+            if (json != null) {
+                return json.getBytes(StandardCharsets.UTF_8);
             }
-            return new RecordJson(client).toJson(bytes).getBytes(StandardCharsets.UTF_8);
         } catch (RegistryUnavailableException e) {
             if (options.isGiven(connect)) {
                 throw RegistryOptions.failure(e);
             }
             registry = null;
-            err.println("records with schemas are printed as bytes: " + e.getMessage());
+            whyNoRegistry = e.getMessage();
         } catch (SerializationException e) {
-            if (e instanceof RegistryRefusal && unknownIds.size() < MAX_UNKNOWN_IDS) {
-                unknownIds.add(WireFormat.id(bytes));
-            }
             if (!hasWarned) {
                 hasWarned = true;
                 err.println("some records begin like those with a schema, but are printed as bytes: " + e.getMessage());
             }
         }
+        // Eight bytes are more likely a number, whose reader does not care about registries.
+        if (whyNoRegistry != null && (subject == null || bytes.length != Long.BYTES)) {
+            err.println("records with schemas are printed as bytes: " + whyNoRegistry);
+            whyNoRegistry = null;
+        }
         return null;
-    }
-
-    private boolean exists(RegistryClient client, String subject) {
-        return subjects.computeIfAbsent(
-                subject,
-                any -> !client.find("GET", "/subjects" + RegistryClient.segment(subject) + "/versions", null)
-                        .isMissingNode());
     }
 }

@@ -36,6 +36,7 @@ final class RegistryHttp {
     private static final Logger log = LoggerFactory.getLogger(RegistryClient.class);
     private static final String PREFIX = "schema.registry.";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration WITHOUT_RETRIES = Duration.ofSeconds(3);
     private static final long FIRST_PAUSE_MS = 50;
     private static final long MAX_PAUSE_MS = 1_000;
     private static final int ATTEMPTS_PER_WARNING = 30;
@@ -165,7 +166,7 @@ final class RegistryHttp {
     private JsonNode sendTo(URI url, String method, String path, @Nullable Object body) {
         String base = url.toString().replaceFirst("//[^/]*@", "//");
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path))
-                .timeout(REQUEST_TIMEOUT)
+                .timeout(timeoutMs == 0 ? WITHOUT_RETRIES : REQUEST_TIMEOUT)
                 .header("Accept", "application/vnd.schemaregistry.v1+json, application/json")
                 .header("Content-Type", "application/vnd.schemaregistry.v1+json")
                 .method(
