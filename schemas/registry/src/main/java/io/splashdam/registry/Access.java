@@ -5,7 +5,6 @@ import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.console.Page;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the ACLs of the broker to one user. The subjects {@code T-key} and {@code T-value} belong to the topic {@code T}.
@@ -15,16 +14,15 @@ import org.jspecify.annotations.Nullable;
  */
 record Access(Permissions permissions, boolean canLogIn) {
     boolean mayRead(String subject) {
-        String topic = topicOf(subject);
-        return topic == null || permissions.allowsDescribing(topic) || permissions.allowsCluster(AclOperation.ALTER);
+        return permissions.allowsSubject(subject);
     }
 
     void requireRead(String subject) {
-        requireOnTopic(mayRead(subject), AclOperation.DESCRIBE, String.valueOf(topicOf(subject)));
+        requireOnTopic(mayRead(subject), AclOperation.DESCRIBE, String.valueOf(Permissions.topicOfSubject(subject)));
     }
 
     void requireRegister(String subject) {
-        String topic = topicOf(subject);
+        String topic = Permissions.topicOfSubject(subject);
         if (topic == null) {
             requireAdministrator();
         } else {
@@ -49,11 +47,5 @@ record Access(Permissions permissions, boolean canLogIn) {
         return new Refusal(
                 isAnonymous && canLogIn ? HttpGuard.UNAUTHORIZED : Page.FORBIDDEN,
                 "Not authorized: this requires " + permission + ".");
-    }
-
-    private static @Nullable String topicOf(String subject) {
-        return subject.endsWith("-key") || subject.endsWith("-value")
-                ? subject.substring(0, subject.lastIndexOf('-'))
-                : null;
     }
 }

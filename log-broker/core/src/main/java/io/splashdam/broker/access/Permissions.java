@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.observe.EventLine;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells what one client may do under the current ACLs. The methods named {@code authorize} record a refusal in the audit log. Those named
@@ -55,6 +56,19 @@ public final class Permissions {
     /** Returns whether the client may learn that a topic exists. */
     public boolean allowsDescribing(String topic) {
         return allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+    }
+
+    /** Returns whether the client may read a subject of the schema registry. Those without a topic contain shared types. */
+    public boolean allowsSubject(String subject) {
+        String topic = topicOfSubject(subject);
+        return topic == null || allowsDescribing(topic) || allowsCluster(AclOperation.ALTER);
+    }
+
+    /** Returns {@code T} for the subjects {@code T-key} and {@code T-value}, and otherwise null. */
+    public static @Nullable String topicOfSubject(String subject) {
+        return subject.endsWith("-key") || subject.endsWith("-value")
+                ? subject.substring(0, subject.lastIndexOf('-'))
+                : null;
     }
 
     /** Returns whether an operation that the client has requested is allowed. */
