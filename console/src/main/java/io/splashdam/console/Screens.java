@@ -27,6 +27,8 @@ import io.splashdam.console.report.Backlogs;
 import io.splashdam.console.report.LocalReport;
 import io.splashdam.console.report.NodeCalls;
 import io.splashdam.console.report.Reports;
+import io.splashdam.console.schemas.Schemas;
+import io.splashdam.console.schemas.SchemasApi;
 import io.splashdam.console.snapshot.Observer;
 import io.splashdam.console.streams.ApplicationCheck;
 import io.splashdam.console.streams.Stores;
@@ -67,24 +69,27 @@ final class Screens implements AutoCloseable {
             return observer.observe(nowMs, current, reports.collect(current));
         });
         routes = new Routes(monitor::invalidate);
-        new OverviewApi(monitor, broker != null).addTo(routes);
+        Schemas schemas = broker == null ? null : new Schemas(broker);
+        new OverviewApi(monitor, broker != null, () -> schemas != null && schemas.exists()).addTo(routes);
         new StreamsApi(monitor, new Stores(site, calls)).addTo(routes);
         monitor.add(new ApplicationCheck(monitor.history()));
         new ConnectorsApi(monitor).addTo(routes);
         monitor.add(new ConnectorCheck());
-        if (broker != null) {
-            addScreensOf(broker);
+        if (broker != null && schemas != null) {
+            addScreensOf(broker, schemas);
         }
     }
 
-    private void addScreensOf(Broker broker) {
+    private void addScreensOf(Broker broker, Schemas schemas) {
         GroupsApi groups = new GroupsApi(broker, monitor, calls);
         groups.addTo(routes);
         monitor.add(new LagCheck(groups::assignedTopics));
         Readers readers = new Readers(broker);
-        new MessagesApi(readers, monitor).addTo(routes);
-        new ProduceApi(broker, readers).addTo(routes);
-        ErrorsApi errors = new ErrorsApi(broker, readers, monitor);
+        new MessagesApi(readers, monitor, schemas).addTo(routes);
+        new ProduceApi(broker, readers, schemas).addTo(routes);
+        new SchemasApi(schemas).addTo(routes);
+        toClose.add(schemas::close);
+        ErrorsApi errors = new ErrorsApi(broker, readers, monitor, schemas);
         errors.addTo(routes);
         monitor.add(errors);
         toClose.add(errors::close);

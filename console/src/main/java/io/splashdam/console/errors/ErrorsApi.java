@@ -15,9 +15,11 @@ import io.splashdam.console.http.Refusal;
 import io.splashdam.console.http.Routes;
 import io.splashdam.console.http.User;
 import io.splashdam.console.http.Waiting;
+import io.splashdam.console.messages.Content;
 import io.splashdam.console.read.Readers;
 import io.splashdam.console.read.TopicReader;
 import io.splashdam.console.read.UnavailableException;
+import io.splashdam.console.schemas.Schemas;
 import io.splashdam.console.snapshot.ApplicationState;
 import io.splashdam.console.snapshot.GroupState;
 import io.splashdam.console.snapshot.Snapshot;
@@ -45,6 +47,7 @@ public final class ErrorsApi implements Check, AutoCloseable {
     private final Broker broker;
     private final Readers readers;
     private final Monitor monitor;
+    private final Schemas schemas;
     private final DeadLetters letters;
 
     /** Reads for the check, which must not wait for a disk or another node. */
@@ -62,10 +65,11 @@ public final class ErrorsApi implements Check, AutoCloseable {
     /** Describes who is affected by new records in a topic. The user may not see the hidden groups. */
     record Audience(List<String> groups, int hiddenGroups, boolean compacted) {}
 
-    public ErrorsApi(Broker broker, Readers readers, Monitor monitor) {
+    public ErrorsApi(Broker broker, Readers readers, Monitor monitor, Schemas schemas) {
         this.broker = broker;
         this.readers = readers;
         this.monitor = monitor;
+        this.schemas = schemas;
         letters = new DeadLetters(broker, readers);
     }
 
@@ -174,6 +178,7 @@ public final class ErrorsApi implements Check, AutoCloseable {
         event.with("to", target);
         user.require(AclOperation.WRITE, ResourceType.TOPIC, target);
         if (cause.step().isEmpty()) {
+            Content.Input.requireFit(selection.value(), schemas, target + "-value");
             return new TopicReplay(broker, user, reader, durable(user, target), selection);
         }
         TopicImage changelog = StepReplay.changelogOf(cause.step(), broker, readers);

@@ -53,6 +53,11 @@ public final class User {
         return allows(permission.operation(), permission.type(), permission.name());
     }
 
+    /** Returns whether the user may read a subject of the schema registry. */
+    public boolean allowsSubject(String subject) {
+        return permissions.allowsSubject(subject);
+    }
+
     /** Throws a {@link Refusal}, and writes it to the audit log, unless an operation is allowed. */
     public void require(AclOperation operation, ResourceType type, String name) {
         if (!permissions.authorize(operation, type, name)) {

@@ -5,6 +5,8 @@ import io.splashdam.broker.record.RowBlock;
 import io.splashdam.console.filter.Format;
 import io.splashdam.console.http.Refusal;
 import io.splashdam.console.read.BlockRows;
+import io.splashdam.console.schemas.Decoder;
+import io.splashdam.console.schemas.Schemas;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
@@ -13,10 +15,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds a key, a value or the value of a header as text, so that a browser never parses its numbers.
  *
- * @param bytes the size of the original
+ * @param bytes the size of the original, or of its JSON if it is decoded
  * @param isCut whether the text is only its beginning
+ * @param schema the id of its schema, or 0
+ * @param problem why it is not decoded with that schema
  */
-public record Content(String format, String text, int bytes, boolean isCut) {
+public record Content(
+        String format,
+        String text,
+        int bytes,
+        boolean isCut,
+        int schema,
+        @Nullable String problem) {
     /** Holds a text that a user has entered. */
     public record Input(@Nullable String format, String text) {
         /** Returns the bytes, or refuses the request with a sentence about {@code part}. */
@@ -30,42 +40,56 @@ public record Content(String format, String text, int bytes, boolean isCut) {
             }
             return bytes;
         }
+
+        /** Refuses the request if the text would lack the schema of a subject. */
+        public static void requireFit(@Nullable Input input, Schemas schemas, String subject) {
+            boolean isText = input != null && formatNamed(input.format) != Format.HEX;
+            String versions = "/subjects/" + subject + "/versions";
+            if (isText && schemas.exists() && !schemas.find(versions).isEmpty()) {
+                throw Refusal.conflict("The console cannot write with the schema of " + subject
+                        + "; use splashdam produce --subject or --key-subject, or enter the bytes as hex.");
+            }
+        }
     }
 
     static Format formatNamed(@Nullable String name) {
         return SearchRequest.orRefuse(() -> Format.named(name));
     }
 
-    static @Nullable Content of(@Nullable ByteBuffer buffer, Format wanted, int maxBytes) {
+    static @Nullable Content of(Decoder.Part part, int maxBytes) {
+        ByteBuffer buffer = part.bytes();
         if (buffer == null) {
             return null;
         }
         int from = buffer.arrayOffset();
         int size = buffer.remaining();
-        Format format = wanted.resolve(buffer.array(), from, from + size);
+        Format format = part.format().resolve(buffer.array(), from, from + size);
         return new Content(
                 format.toString(),
                 format.print(buffer.array(), from, from + Math.min(size, maxBytes)),
                 size,
-                size > maxBytes);
+                size > maxBytes,
+                part.id(),
+                part.problem());
     }
 
     /** Returns the value of a record. A block becomes a line for each row. */
-    static @Nullable Content ofValue(RecordView record, Format keyFormat, Format valueFormat, int maxBytes) {
+    static @Nullable Content ofValue(RecordView record, Decoder decoder, int maxBytes) {
         List<RowBlock.Row> rows = BlockRows.of(record);
         if (rows == null) {
-            return of(record.value(), valueFormat, maxBytes);
+            return of(decoder.decode(record.value(), false), maxBytes);
         }
         StringBuilder text = new StringBuilder(rows.isEmpty() ? "watermarks" : "a block of rows (" + rows.size() + ")");
         rows.stream()
                 .takeWhile(row -> text.length() < maxBytes)
                 .forEach(row -> text.append("\n" + Instant.ofEpochMilli(row.timestampMs()) + "  "
-                        + text(row.key(), keyFormat, maxBytes) + "  " + text(row.value(), valueFormat, maxBytes)));
-        return new Content("rows", text.toString(), record.valueBytes(), text.length() >= maxBytes);
+                        + text(row.key(), true, decoder, maxBytes) + "  "
+                        + text(row.value(), false, decoder, maxBytes)));
+        return new Content("rows", text.toString(), record.valueBytes(), text.length() >= maxBytes, 0, null);
     }
 
-    private static String text(byte @Nullable [] bytes, Format format, int maxBytes) {
-        Content content = of(bytes == null ? null : ByteBuffer.wrap(bytes), format, maxBytes);
+    private static String text(byte @Nullable [] bytes, boolean isKey, Decoder decoder, int maxBytes) {
+        Content content = bytes == null ? null : of(decoder.decode(ByteBuffer.wrap(bytes), isKey), maxBytes);
         return content == null ? "null" : content.text;
     }
 }

@@ -4,6 +4,7 @@ import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.broker.record.RecordView;
 import io.splashdam.console.filter.Format;
 import io.splashdam.console.read.Outcome;
+import io.splashdam.console.schemas.Decoder;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +35,12 @@ record Message(
         static Header of(RecordHeader header, int maxBytes) {
             String name = header.key().length() > maxBytes ? header.key().substring(0, maxBytes) + "…" : header.key();
             byte[] value = header.value();
-            return new Header(name, value == null ? null : Content.of(ByteBuffer.wrap(value), Format.AUTO, maxBytes));
+            var part = new Decoder.Part(value == null ? null : ByteBuffer.wrap(value), Format.AUTO, 0, null);
+            return new Header(name, Content.of(part, maxBytes));
         }
     }
 
-    static Message of(int partition, RecordView record, Outcome outcome, Format keyFormat, Format valueFormat) {
+    static Message of(int partition, RecordView record, Outcome outcome, Decoder decoder) {
         int texts = 2 * Math.max(1, Math.min(MAX_HEADERS, record.headerCount()));
         int maxHeaderBytes = Math.min(MAX_HEADER_BYTES, MAX_BYTES_OF_ALL_HEADERS / texts);
         return new Message(
@@ -47,8 +49,8 @@ record Message(
                 record.timestampMs(),
                 record.sizeBytes(),
                 outcome,
-                Content.of(record.key(), keyFormat, MAX_CONTENT_BYTES),
-                Content.ofValue(record, keyFormat, valueFormat, MAX_CONTENT_BYTES),
+                Content.of(decoder.decode(record.key(), true), MAX_CONTENT_BYTES),
+                Content.ofValue(record, decoder, MAX_CONTENT_BYTES),
                 record.headerCount() > NewRecord.MAX_HEADERS
                         ? List.of()
                         : record.headers().stream()

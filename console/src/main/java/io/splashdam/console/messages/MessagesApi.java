@@ -9,6 +9,8 @@ import io.splashdam.console.http.Permission;
 import io.splashdam.console.http.Refusal;
 import io.splashdam.console.http.Routes;
 import io.splashdam.console.read.Readers;
+import io.splashdam.console.schemas.Decoder;
+import io.splashdam.console.schemas.Schemas;
 import io.splashdam.console.search.Progress;
 import io.splashdam.console.search.Search;
 import io.splashdam.console.watch.Monitor;
@@ -23,6 +25,7 @@ public final class MessagesApi {
 
     private final Readers readers;
     private final Monitor monitor;
+    private final Schemas schemas;
 
     record Found(
             List<Rows.Row> messages,
@@ -35,9 +38,10 @@ public final class MessagesApi {
 
     record Detail(Message message, List<Reader> groups) {}
 
-    public MessagesApi(Readers readers, Monitor monitor) {
+    public MessagesApi(Readers readers, Monitor monitor, Schemas schemas) {
         this.readers = readers;
         this.monitor = monitor;
+        this.schemas = schemas;
     }
 
     public void addTo(Routes routes) {
@@ -54,8 +58,8 @@ public final class MessagesApi {
                 topic,
                 reader -> SearchRequest.orRefuse(() -> {
                     BooleanSupplier hasTime = Readers.timer(SLICE_MS);
-                    var rows = new Rows(request);
-                    var search = new Search(topic, reader, request.query());
+                    var rows = new Rows(request, request.decoder(schemas, topic));
+                    var search = new Search(topic, reader, request.query(request.decoder(schemas, topic)));
                     String after = select(search, topic, request).orElse(null);
                     List<Search.Match> matches = request.positions() != null
                             ? request.positions()
@@ -88,12 +92,16 @@ public final class MessagesApi {
         }
         Format keyFormat = Content.formatNamed(call.text("keyFormat"));
         Format valueFormat = Content.formatNamed(call.text("valueFormat"));
+        // A dead letter has the subjects of its original topic.
+        String origin = call.text("origin");
+        boolean hasOrigin = !origin.isEmpty() && call.user().allows(Permission.ofTopic(origin));
+        var decoder = new Decoder(schemas, hasOrigin ? origin : topic.name(), keyFormat, valueFormat);
         Message message = readers.find(
                 call.user(),
                 topic,
                 partition,
                 offset,
-                (record, outcome) -> Message.of(partition, record, outcome, keyFormat, valueFormat));
+                (record, outcome) -> Message.of(partition, record, outcome, decoder));
         List<Reader> groups = monitor.snapshot().groups().values().stream()
                 .filter(group -> call.user().allows(Permission.ofGroup(group.id())))
                 .flatMap(group -> group.partitions()

@@ -12,6 +12,7 @@ import io.splashdam.console.http.Routes;
 import io.splashdam.console.http.User;
 import io.splashdam.console.http.Waiting;
 import io.splashdam.console.read.Readers;
+import io.splashdam.console.schemas.Schemas;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProduceApi {
     private final Broker broker;
     private final Readers readers;
+    private final Schemas schemas;
 
     record Header(String name, Content.@Nullable Input value) {}
 
@@ -37,9 +39,10 @@ public final class ProduceApi {
 
     record Written(String topic, int partition, long offset) {}
 
-    public ProduceApi(Broker broker, Readers readers) {
+    public ProduceApi(Broker broker, Readers readers, Schemas schemas) {
         this.broker = broker;
         this.readers = readers;
+        this.schemas = schemas;
     }
 
     public void addTo(Routes routes) {
@@ -61,6 +64,8 @@ public final class ProduceApi {
                 Content.Input.parse(request.key(), "key"),
                 Content.Input.parse(request.value(), "value"),
                 headers);
+        Content.Input.requireFit(request.key(), schemas, topic.name() + "-key");
+        Content.Input.requireFit(request.value(), schemas, topic.name() + "-value");
         return write(call.user(), topic, request.partition(), record, EventLine.of("message.produced"));
     }
 

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import io.splashdam.broker.record.RecordView;
 import io.splashdam.console.filter.Columns;
-import io.splashdam.console.filter.Format;
 import io.splashdam.console.read.Gap;
 import io.splashdam.console.read.Outcome;
 import io.splashdam.console.read.TopicReader;
 import io.splashdam.console.read.UnavailableException;
+import io.splashdam.console.schemas.Decoder;
 import io.splashdam.console.search.Search;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -44,15 +44,13 @@ final class Rows {
             @Nullable Content value,
             List<String> cells) {}
 
-    private final Format keyFormat;
-    private final Format valueFormat;
+    private final Decoder decoder;
     private final String where;
     private @Nullable List<String> names;
     private Columns columns;
 
-    Rows(SearchRequest request) {
-        keyFormat = Content.formatNamed(request.keyFormat());
-        valueFormat = Content.formatNamed(request.valueFormat());
+    Rows(SearchRequest request, Decoder decoder) {
+        this.decoder = decoder;
         where = Objects.requireNonNullElse(request.where(), "");
         names = request.columns();
         columns = SearchRequest.orRefuse(() -> new Columns(Objects.requireNonNullElse(request.columns(), List.of())));
@@ -108,13 +106,14 @@ final class Rows {
     }
 
     private Row row(int partition, RecordView record, Outcome outcome) {
-        Content value = Content.ofValue(record, keyFormat, valueFormat, PREVIEW_BYTES);
+        Content value = Content.ofValue(record, decoder, PREVIEW_BYTES);
+        RecordView decoded = decoder.decode(record);
         if (names == null) {
-            names = value != null && value.format().equals("json") ? suggest(record) : List.of();
+            names = value != null && value.format().equals("json") ? suggest(decoded) : List.of();
             columns = new Columns(names);
         }
-        Content key = Content.of(record.key(), keyFormat, PREVIEW_BYTES);
-        return new Row(partition, record.offset(), record.timestampMs(), outcome, key, value, columns.of(record));
+        Content key = Content.of(decoder.decode(record.key(), true), PREVIEW_BYTES);
+        return new Row(partition, record.offset(), record.timestampMs(), outcome, key, value, columns.of(decoded));
     }
 
     /** Chooses the fields of the filter, and then the first simple fields of a value. */

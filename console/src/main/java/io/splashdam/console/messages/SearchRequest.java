@@ -4,6 +4,8 @@ import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.console.filter.Filter;
 import io.splashdam.console.filter.Format;
 import io.splashdam.console.http.Refusal;
+import io.splashdam.console.schemas.Decoder;
+import io.splashdam.console.schemas.Schemas;
 import io.splashdam.console.search.Query;
 import io.splashdam.console.search.Search;
 import java.util.Collection;
@@ -75,10 +77,15 @@ record SearchRequest(
                 : IntStream.range(0, topic.partitions()).boxed().toList();
     }
 
-    Query query() {
+    Decoder decoder(Schemas schemas, TopicImage topic) {
+        return new Decoder(schemas, topic.name(), Content.formatNamed(keyFormat), Content.formatNamed(valueFormat));
+    }
+
+    Query query(Decoder decoder) {
         return new Query(
                 orRefuse(() -> new Filter(
                         Objects.requireNonNullElse(where, ""), Format.named(keyFormat), Format.named(valueFormat))),
+                where == null || where.isBlank() ? null : decoder,
                 Objects.requireNonNullElse(fromMs, Long.MIN_VALUE),
                 Objects.requireNonNullElse(toMs, Long.MAX_VALUE),
                 Boolean.TRUE.equals(uncommitted));

@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ public final class OverviewApi {
 
     private final Monitor monitor;
     private final boolean hasBroker;
+    private final BooleanSupplier hasSchemas;
     private final Layouts layouts = new Layouts(Flow.BOX_WIDTH, Flow.BOX_HEIGHT);
 
     /** @param missing why some nodes have not reported */
@@ -43,6 +45,7 @@ public final class OverviewApi {
             String cluster,
             int node,
             boolean hasBroker,
+            boolean hasSchemas,
             @Nullable String user,
             boolean isReadOnly,
             Map<String, Long> badges,
@@ -62,9 +65,10 @@ public final class OverviewApi {
 
     private record Lag(Subject subject, Series series, long lagMs) {}
 
-    public OverviewApi(Monitor monitor, boolean hasBroker) {
+    public OverviewApi(Monitor monitor, boolean hasBroker, BooleanSupplier hasSchemas) {
         this.monitor = monitor;
         this.hasBroker = hasBroker;
+        this.hasSchemas = hasSchemas;
     }
 
     /** Adds the routes. */
@@ -93,6 +97,7 @@ public final class OverviewApi {
                 snapshot.image().clusterId(),
                 snapshot.image().nodeId(),
                 hasBroker,
+                hasSchemas.getAsBoolean(),
                 user.isAnonymous() ? null : user.caller().user(),
                 user.isReadOnly(),
                 badges,

@@ -3,6 +3,7 @@ package io.splashdam.console.read;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.broker.record.RecordView;
 import io.splashdam.broker.record.RowBlock;
 import java.nio.ByteBuffer;
@@ -33,16 +34,26 @@ public final class BlockRows {
 
     /** Returns the first row that matches as a record with the offset of its block. */
     public static Optional<RowBlock.Row> firstMatch(List<RowBlock.Row> rows, long offset, Predicate<RecordView> test) {
-        BatchBuilder builder = new BatchBuilder(LeaderLogs.MAX_BATCH_BYTES);
-        RecordCursor cursor = new RecordCursor();
         return rows.stream()
-                .filter(row -> {
-                    builder.begin(ByteBuffer.allocate(128));
-                    builder.append(Math.max(0, row.timestampMs()), wrap(row.key()), wrap(row.value()), row.headers());
-                    cursor.open(new BatchView().wrap(builder.build().putLong(0, offset), 0));
-                    return cursor.next() && test.test(cursor.record());
-                })
+                .filter(row ->
+                        test.test(record(offset, row.timestampMs(), wrap(row.key()), wrap(row.value()), row.headers())))
                 .findFirst();
+    }
+
+    /** Returns a record that is in no log. */
+    public static RecordView record(
+            long offset,
+            long timeMs,
+            @Nullable ByteBuffer key,
+            @Nullable ByteBuffer value,
+            List<RecordHeader> headers) {
+        BatchBuilder builder = new BatchBuilder(LeaderLogs.MAX_BATCH_BYTES);
+        builder.begin(ByteBuffer.allocate(128));
+        builder.append(Math.max(0, timeMs), key, value, headers);
+        RecordCursor cursor =
+                new RecordCursor().open(new BatchView().wrap(builder.build().putLong(0, offset), 0));
+        cursor.next();
+        return cursor.record();
     }
 
     private static @Nullable ByteBuffer wrap(byte @Nullable [] bytes) {

@@ -68,23 +68,25 @@ final class Window implements TopicReader.Visitor {
         bytes += record.sizeBytes();
         List<RowBlock.Row> rows = BlockRows.of(record);
         if (rows == null || rows.isEmpty()) {
-            add(
-                    record,
-                    outcome,
-                    record.timestampMs(),
-                    isInTime(record.timestampMs()) && query.filter().matches(partition, record));
+            add(record, outcome, record.timestampMs(), isInTime(record.timestampMs()) && matches(record));
             return;
         }
         // A block has the time at which it was sent, so one of its rows stands for it.
         List<RowBlock.Row> inTime =
                 rows.stream().filter(row -> isInTime(row.timestampMs())).toList();
-        Optional<RowBlock.Row> match = BlockRows.firstMatch(
-                inTime, record.offset(), row -> query.filter().matches(partition, row));
+        Optional<RowBlock.Row> match = BlockRows.firstMatch(inTime, record.offset(), this::matches);
         add(
                 record,
                 outcome,
                 match.orElse((inTime.isEmpty() ? rows : inTime).get(0)).timestampMs(),
                 match.isPresent());
+    }
+
+    private boolean matches(RecordView record) {
+        return query.filter()
+                .matches(
+                        partition,
+                        query.decoder() == null ? record : query.decoder().decode(record));
     }
 
     private void add(RecordView record, Outcome outcome, long timestampMs, boolean isAccepted) {
@@ -97,6 +99,11 @@ final class Window implements TopicReader.Visitor {
         run.matches += isMatch ? 1 : 0;
         run.uncommitted += isAccepted && !isMatch ? 1 : 0;
         run.notJson += isInTime && query.filter().wasNotJson() ? 1 : 0;
+        String omission = query.decoder() == null ? null : query.decoder().takeOmission();
+        if (omission != null) {
+            long from = run.gap == null ? record.offset() : run.gap.from();
+            run.gap = new Gap(partition, from, record.offset() + 1, omission);
+        }
         if (isInTime && limit == 0) {
             histogram.add(timestampMs, isMatch ? 1 : 0);
         }

@@ -5,7 +5,7 @@ import { href, route } from './lib/route.js'
 import { isUtc, rough, words } from './lib/format.js'
 import { Finder, useKeys } from './lib/keys.js'
 
-const SCREENS = ['overview', 'streams', 'topics', 'groups', 'transactions', 'connectors', 'errors', 'nodes']
+const SCREENS = ['overview', 'streams', 'topics', 'schemas', 'groups', 'transactions', 'connectors', 'errors', 'nodes']
 const WITHOUT_BROKER = ['overview', 'streams', 'connectors']
 
 function App() {
@@ -14,6 +14,7 @@ function App() {
   const [{ Open }, setDialog] = useState({})
   const { data: status = {} } = usePoll('status', {}, 6000)
   const name = SCREENS.includes(segments[0]) ? segments[0] : 'overview'
+  const shown = status.hasBroker === false ? WITHOUT_BROKER : SCREENS.filter(each => each !== 'schemas' || status.hasSchemas)
   const theme = localStorage.getItem('theme')
   const isDark = theme ? theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches
   const choose = (key, value) => {
@@ -29,7 +30,7 @@ function App() {
       <a class="brand" href="#/" title=${status.hasBroker ? `Cluster ${status.cluster}, node ${status.node}` : null}>
         <img src="web/icon.svg" alt="" width="22" height="22"/>Splashdam
       </a>
-      <nav aria-label="Main">${(status.hasBroker === false ? WITHOUT_BROKER : SCREENS).map(each => html`
+      <nav aria-label="Main">${shown.map(each => html`
         <a href=${href(each)} aria-current=${each === name ? 'page' : null}>
           ${words(each)}${status.badges?.[each] > 0 && html`<sup>${rough(status.badges[each])}</sup>`}
         </a>`)}

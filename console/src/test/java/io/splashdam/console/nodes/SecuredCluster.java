@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Runs three nodes in this process, with logins and ACLs. The users are the super user {@code root}, and {@code ann}. */
+/** Runs three nodes in this process, with logins and ACLs. The users are the super user {@code root}, and {@code ann}. Node 1 has a schema registry. */
 record SecuredCluster(List<Splashdam> nodes) implements AutoCloseable {
     static SecuredCluster start(Path directory) {
         int[] ports =
@@ -45,6 +45,9 @@ record SecuredCluster(List<Splashdam> nodes) implements AutoCloseable {
                     .set("transaction.state.log.replication.factor", "2")
                     .set("replica.fetch.max.bytes", "100000")
                     .timeout(Duration.ofMinutes(1));
+            if (id == 1) {
+                node.set("schemas.listener", "127.0.0.1:0");
+            }
             starts.add(CompletableFuture.supplyAsync(node::open, task -> new Thread(task).start()));
         }
         List<Splashdam> nodes = starts.stream().map(CompletableFuture::join).toList();

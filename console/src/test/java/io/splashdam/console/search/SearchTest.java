@@ -53,7 +53,7 @@ class SearchTest {
     }
 
     private static Query query(String where) {
-        return new Query(new Filter(where, Format.AUTO, Format.AUTO), Long.MIN_VALUE, Long.MAX_VALUE, false);
+        return new Query(new Filter(where, Format.AUTO, Format.AUTO), null, Long.MIN_VALUE, Long.MAX_VALUE, false);
     }
 
     private Search slice(Query query) {
@@ -125,7 +125,7 @@ class SearchTest {
 
         for (int limit : new int[] {0, 3, 100}) {
             List<Search.Match> found =
-                    search(new Query(query("value.n = 0").filter(), 2_500, 6_000, false), limit, () -> {});
+                    search(new Query(query("value.n = 0").filter(), null, 2_500, 6_000, false), limit, () -> {});
 
             found.sort(Comparator.comparing(Search.Match::partition));
             assertThat(found).isEqualTo(limit == 0 ? List.of() : expected);

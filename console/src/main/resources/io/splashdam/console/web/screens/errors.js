@@ -4,7 +4,7 @@ import { usePoll } from '../lib/api.js'
 import { href, hrefWith, path, setParams } from '../lib/route.js'
 import { count, number, second } from '../lib/format.js'
 import { Action, Facts, Loaded, Title } from '../lib/parts.js'
-import { preview, Value } from './message.js'
+import { isDecoded, preview, schemaFacts, Value } from './message.js'
 import { Confirmation, Result } from './replay.js'
 
 const MAX_GROUPS_IN_OVERVIEW = 10
@@ -71,7 +71,7 @@ function Group({ source, group, isOpen, onRequest }) {
 
 function Example({ source, group, wanted, onRequest }) {
   const { examples, cause } = group, index = Math.max(0, Math.min(wanted, examples.length - 1))
-  const poll = usePoll(path`topics/${source.topic}/message`, examples[index], 60_000)
+  const poll = usePoll(path`topics/${source.topic}/message`, { ...examples[index], origin: cause.topic }, 60_000)
   return html`<aside aria-label="Dead letter"><div>
     <a class="close" aria-label="Close" href=${hrefWith({ topic: null, group: null, example: null })}>✕</a>
     <h2>${nameOf(cause) || 'Dead letter'}</h2>
@@ -95,10 +95,11 @@ function Letter({ topic, cause, message, onAction }) {
   const at = (name, { partition, offset }) => topicLink(name, { partition, offset }, `${name}-${partition}, offset ${offset}`)
   const origin = cause.obstacle || header('offset') === '-1' ? header('place') : at(cause.topic, { partition: header('partition'), offset: header('offset') })
   return html`<p>${header('message')}</p>
-    <${Facts} of=${[['Key', preview(message.key)], origin && ['Original', origin], ['Dead letter', at(topic, message)]]}/>
+    <${Facts} of=${[['Key', preview(message.key)], origin && ['Original', origin], ['Dead letter', at(topic, message)],
+      ...schemaFacts(cause.topic, message)]}/>
     <${Value} content=${message.value}/>
     <div class="acts">
-      ${!cause.obstacle && html`<${Action} onClick=${() => onAction('replay')}>Edit and replay…<//>`}
+      ${!cause.obstacle && html`<${Action} onClick=${() => onAction('replay')}>${isDecoded(message.value) ? 'Replay this one…' : 'Edit and replay…'}<//>`}
       <${Action} onClick=${() => onAction('dismiss')}>Dismiss this one…<//>
     </div>
     ${header('stacktrace') && html`<h3>Stack trace</h3><pre class="content trace" tabindex="0">${header('stacktrace')}</pre>`}`

@@ -2,7 +2,7 @@
 import { html, useMemo, useState } from '../lib/ui.js'
 import { usePoll } from '../lib/api.js'
 import { href, hrefWith, path } from '../lib/route.js'
-import { bytes, count, timestamp } from '../lib/format.js'
+import { bytes, count, timestamp, words } from '../lib/format.js'
 import { Action, Facts, Loaded } from '../lib/parts.js'
 import { Produce, Republish } from './produce.js'
 
@@ -21,14 +21,15 @@ export function preview(content) {
   return html`${!['text', 'json'].includes(format) && html`<small class="dim">${format} </small>`}${text}${isCut && '…'}`
 }
 
-function indent(json) {
+/** Returns the parts of formatted JSON. `mark` converts names and literals. */
+export function indent(json, mark = (kind, token) => html`<span class=${kind}>${token}</span>`) {
   let depth = 0
-  const line = change => `\n${'  '.repeat(depth += change)}`
+  const line = change => `\n${'  '.repeat(Math.max(0, depth += change))}`
   return [...json.matchAll(JSON_TOKEN)].map(([token, name]) => {
-    if (name) return html`<span class="name">${name}</span>: `
+    if (name) return [mark('name', name), ': ']
     if (token === '{' || token === '[') return token + line(1)
     if (token === '}' || token === ']') return line(-1) + token
-    return token === ',' ? token + line(0) : html`<span class="literal">${token}</span>`
+    return token === ',' ? token + line(0) : mark('literal', token)
   })
 }
 
@@ -38,6 +39,20 @@ export function Value({ content }) {
   return html`<pre class="content" tabindex="0">${shown}</pre>
     ${content?.isCut && html`<p class="dim">
       This is the beginning of ${bytes(content.bytes)}. <code>splashdam consume</code> prints all.</p>`}`
+}
+
+export const isDecoded = content => content?.schema > 0 && !content.problem
+
+export const versionLink = ({ subject, version }) => html`
+  <a href=${href(path`schemas/${subject}`, { version })}>${subject}, version ${version}</a>`
+
+/** Returns the facts about the schemas of a message's key and value. */
+export const schemaFacts = (topic, message) => ['key', 'value'].map(part => message[part]?.schema > 0 && [
+  `${words(part)} schema`, html`<${Schema} subject="${topic}-${part}" ...${message[part]}/>`])
+
+function Schema({ schema: id, problem, subject }) {
+  const { data } = usePoll(problem ? null : `schema-ids/${id}`, { subject }, 60_000)
+  return problem ? html`<span class="slow">Id ${id}, not decoded: ${problem}</span>` : html`Id ${id}${data && html`: ${versionLink(data)}`}`
 }
 
 const folded = content => content?.text.length > MAX_SHORT_CHARS
@@ -55,13 +70,14 @@ export function MessagePane({ topic, params: { partition, offset, keyFormat, val
 function Details({ topic, message, groups, onSent }) {
   const [{ Open }, setDialog] = useState({})
   const { partition, offset, key, value, headers, headerCount, transaction } = message
-  const isWhole = value?.format !== 'rows' && headers.length === headerCount &&
+  const isWhole = value?.format !== 'rows' && headers.length === headerCount && ![key, value].some(isDecoded) &&
     ![key, value, ...headers.map(each => each.value)].some(each => each?.isCut)
   const hasLongKey = key?.text.length > MAX_SHORT_CHARS
   return html`<h2>${key && !hasLongKey ? preview(key) : `Offset ${offset}`}</h2>
     <p class="dim">partition ${partition}, offset ${offset} · ${timestamp(message.timestampMs)} · ${bytes(message.bytes)}</p>
     <${Value} content=${value}/>
-    <${Facts} of=${[(!key || hasLongKey) && ['Key', folded(key)], ['Transaction', ...TRANSACTIONS[transaction]]]}/>
+    <${Facts} of=${[(!key || hasLongKey) && ['Key', folded(key)], ...schemaFacts(topic, message),
+      ['Transaction', ...TRANSACTIONS[transaction]]]}/>
     ${groups.length > 0 && html`<h3>Consumer groups</h3><ul class="readers">${groups.map(({ group, behind }) => html`
       <li class=${behind ? 'slow' : null}>
         <a href=${href(path`groups/${group}`)}>${group}</a>

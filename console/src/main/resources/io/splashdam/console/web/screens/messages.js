@@ -99,7 +99,7 @@ function extentOf({ from, to }) {
 /** Says what the result does not cover. */
 function Omissions({ reading: { gaps, totals: { notJson, uncommitted } } }) {
   return (gaps.size > 0 || notJson > 0 || uncommitted > 0) && html`<div class="notice omissions ${gaps.size ? 'slow' : ''}">
-    ${[...gaps.values()].slice(0, MAX_GAPS).map(gap => html`<p>Partition ${gap.partition} was not ${extentOf(gap)}: ${gap.reason}.</p>`)}
+    ${[...gaps.values()].slice(0, MAX_GAPS).map(gap => html`<p>Partition ${gap.partition} was not ${extentOf(gap)}: ${gap.reason.replace(/\.$/, '')}.</p>`)}
     ${gaps.size > MAX_GAPS && html`<p>${count(gaps.size - MAX_GAPS, 'more part')} could not be searched.</p>`}
     ${notJson > 0 && html`<p>Not JSON, and therefore without fields: ${count(notJson, 'message')}. A search for text includes them.</p>`}
     ${uncommitted > 0 && html`<p>

@@ -4,6 +4,7 @@ import { post, usePoll } from '../lib/api.js'
 import { path } from '../lib/route.js'
 import { count, number, words } from '../lib/format.js'
 import { Action, Dialog, Loaded } from '../lib/parts.js'
+import { isDecoded } from './message.js'
 import { Editor, inputOf } from './produce.js'
 
 const MAX_READERS = 8
@@ -38,7 +39,7 @@ export function Confirmation({ request, onProgress, onClose }) {
         <${Consequences} topic=${group.cause.topic} unverified=${unverified} ...${data}/>`}<//>`
       : isReplay ? html`<${StepConsequences} step=${group.cause.step}/>`
       : html`<p>Dismissed records stay in <b>${topic}</b>, but disappear from this screen for all users. This cannot be undone.</p>`}
-    ${isReplay && message && !message.value?.isCut && html`
+    ${isReplay && message && !message.value?.isCut && !isDecoded(message.value) && html`
       <${Editor} label="Value" rows="8" hasNull=${!message.value} content=${value ?? inputOf(message.value)} onChange=${setValue}/>`}
     ${done > 0 && html`<p role="status">${number(done)} done…</p>`}
   <//>`

@@ -1,11 +1,12 @@
 // The list of topics, and the page of one topic with its tabs.
-import { html, useState } from '../lib/ui.js'
+import { html, useSession, useState } from '../lib/ui.js'
 import { post, usePoll } from '../lib/api.js'
 import { href, path, setParams } from '../lib/route.js'
 import { bytes, count, duration, number, rate, rough } from '../lib/format.js'
 import { Action, Dialog, Loaded, Title } from '../lib/parts.js'
 import { Listing, listParams } from '../lib/table.js'
 import { Messages } from './messages.js'
+import { Subjects } from './schemas.js'
 import { Settings } from './settings.js'
 
 export default ({ path: [name, tab], params }) => name
@@ -66,6 +67,7 @@ const TABS = [
   { id: '', text: 'Messages', View: Messages },
   { id: 'partitions', text: 'Partitions', View: Partitions },
   { id: 'groups', text: 'Consumer groups', View: Groups },
+  { id: 'schemas', text: 'Schemas', View: Subjects },
   { id: 'settings', text: 'Settings', View: Settings }]
 
 function Topic({ name, tab }) {
@@ -74,7 +76,9 @@ function Topic({ name, tab }) {
   const current = TABS.find(({ id }) => id === tab) ?? TABS[0]
   const facts = topic && [count(topic.partitions, 'partition'), count(topic.replicas, 'replica'), traits(topic),
     atLeast(topic, bytes(topic.bytes)), rate(topic.rate)]
-  const tabs = TABS.map(({ id, text }) => [text, href(id ? `${base}/${id}` : base), id === current.id])
+  const { hasSchemas } = useSession()
+  const tabs = TABS.filter(({ id }) => id !== 'schemas' || hasSchemas)
+    .map(({ id, text }) => [text, href(id ? `${base}/${id}` : base), id === current.id])
   return html`<${Title} name=${name} facts=${facts} tabs=${tabs}/>
     ${error?.status === 404 ? html`<p class="notice bad" role="alert">${error.message}</p>` : html`<${current.View} topic=${name}/>`}`
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -348,6 +349,13 @@ public final class BrokerConfig {
     /** Returns the configuration of the HTTP console. */
     public ConsoleConfig console() {
         return console;
+    }
+
+    /** Returns the settings {@code console.schema.registry.*} without {@code console.}. They contain secrets. */
+    public Map<String, String> consoleRegistry() {
+        return BrokerSettings.CONSOLE_REGISTRY.stream()
+                .filter(each -> settings.text(each) != null)
+                .collect(Collectors.toMap(each -> each.name().substring("console.".length()), settings::text));
     }
 
     /** Returns the address of the schema registry, or null if it is off. */

@@ -190,6 +190,13 @@ final class BrokerSettings {
             NO_LIMIT,
             "The maximum duration of a connection to the console. Afterwards it is closed, even if the"
                     + " response is not complete."));
+    static final List<Setting> CONSOLE_REGISTRY = List.of(
+            ofRegistry("url", ConfigType.PASSWORD, "The URLs, which are separated by commas and may contain a login"),
+            ofRegistry("basic.auth.user.info", ConfigType.PASSWORD, "The login as NAME:PASSWORD"),
+            ofRegistry("bearer.auth.token", ConfigType.PASSWORD, "The token"),
+            ofRegistry("ssl.truststore.type", ConfigType.STRING, "The type of the trust store"),
+            ofRegistry("ssl.truststore.location", ConfigType.STRING, "The file of the trust store"),
+            ofRegistry("ssl.truststore.password", ConfigType.PASSWORD, "The password of the trust store"));
     static final Setting SCHEMAS_LISTENER = add(text(
             "schemas.listener",
             null,
@@ -812,6 +819,11 @@ final class BrokerSettings {
 
     private static Setting text(String name, @Nullable String defaultText, String documentation) {
         return new Setting(name, ConfigType.STRING, NONE, defaultText, 0, 0, List.of(), documentation);
+    }
+
+    private static Setting ofRegistry(String name, ConfigType type, String what) {
+        String documentation = what + ", if the console uses another schema registry than that of the cluster.";
+        return add(new Setting("console.schema.registry." + name, type, NONE, null, 0, 0, List.of(), documentation));
     }
 
     private static Setting add(Setting setting) {
