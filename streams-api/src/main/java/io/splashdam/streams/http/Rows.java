@@ -1,15 +1,20 @@
 package io.splashdam.streams.http;
 
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.splashdam.broker.console.Page;
 import io.splashdam.state.StorePage;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.app.AskedStore;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.RegistrySerde;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 record Rows(List<Map<String, Object>> rows, @Nullable String next) {
     private static final long MAX_PAGE_BYTES = 1 << 20;
+
+    private record Undecoded(@Nullable String undecoded, String hex) {}
 
     /** Collects the rows of a response, up to a number and a size. */
     private static final class Collected {
@@ -78,17 +85,21 @@ record Rows(List<Map<String, Object>> rows, @Nullable String next) {
                                 StorePage.read(open, query, from.stored(), left, leftBytes),
                                 open.spec().shape().kind()));
         for (StorePage.Entry entry : found.page().entries()) {
+            // JSON can be much larger than the bytes of a schema.
+            if (into.isFull()) {
+                return new Position(from.partition(), entry.storedKey());
+            }
             into.bytes += entry.storedKey().length + entry.value().length;
-            into.rows.add(row(store, found.kind(), entry, found.page().prefixBytes()));
+            into.rows.add(row(store, found.kind(), entry, found.page().prefixBytes(), into));
         }
         byte[] next = found.page().next();
         return next == null ? new Position(from.partition() + 1, null) : new Position(from.partition(), next);
     }
 
     private static Map<String, Object> row(
-            AskedStore store, StoreShape.Kind kind, StorePage.Entry entry, int prefixBytes) {
+            AskedStore store, StoreShape.Kind kind, StorePage.Entry entry, int prefixBytes, Collected into) {
         Map<String, Object> row = new LinkedHashMap<>();
-        row.put("key", json(store.key(), entry.key(), 0));
+        row.put("key", json(store.key(), entry.key(), 0, into));
         switch (kind) {
             case WINDOW -> {
                 row.put("start", entry.startMs());
@@ -101,12 +112,22 @@ record Rows(List<Map<String, Object>> rows, @Nullable String next) {
             case VERSIONED -> row.put("validFrom", entry.startMs());
             case KEY_VALUE -> {}
         }
-        row.put("value", json(store.value(), entry.value(), prefixBytes));
+        row.put("value", json(store.value(), entry.value(), prefixBytes, into));
         return row;
     }
 
-    private static Object json(Codec<?> serde, byte[] bytes, int at) {
-        return ResponseJson.of(serde.deserialize(bytes, at, bytes.length - at));
+    private static Object json(Codec<?> serde, byte[] bytes, int at, Collected into) {
+        RegistrySerde withSchema = RegistrySerde.of(serde);
+        if (withSchema == null) {
+            return ResponseJson.of(serde.deserialize(bytes, at, bytes.length - at));
+        }
+        try {
+            String json = withSchema.toJson(serde, Arrays.copyOfRange(bytes, at, bytes.length));
+            into.bytes += json.length();
+            return new RawValue(json);
+        } catch (KafkaException e) {
+            return new Undecoded(e.getMessage(), HexFormat.of().formatHex(bytes, at, bytes.length));
+        }
     }
 
     /**

@@ -158,6 +158,11 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
         return copy;
     }
 
+    /** Returns a key or value as JSON for the pages of a store. Fails within seconds if the registry is away. */
+    public String toJson(byte[] bytes) {
+        return String.valueOf(session().toJson(bytes));
+    }
+
     /** Returns the name under which the definition of a store records this serde. */
     public String formatName() {
         return (fixed == null ? "generic " : "") + format.title();

@@ -4,6 +4,8 @@ import io.splashdam.schemas.client.BoundedCache;
 import io.splashdam.schemas.client.MemoryRegistry;
 import io.splashdam.schemas.client.Registry;
 import io.splashdam.schemas.client.RegistryClient;
+import io.splashdam.schemas.client.SchemaReader;
+import io.splashdam.schemas.client.WireFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,11 +25,14 @@ final class Session {
 
     private final BoundedCache<Use, Integer> ids = new BoundedCache<>();
     private final boolean isKey;
+    private final Map<String, ?> settings;
     private final String strategy;
     private final boolean registers;
 
     /** Null unless the serde writes the stores and internal topics of this application. */
     private final @Nullable String owner;
+
+    private volatile @Nullable SchemaReader ofPages;
 
     /** Compares bindings by identity, because their hash would read the whole schema for each record. */
     private record Use(@Nullable String topic, Binding binding) {
@@ -47,6 +52,7 @@ final class Session {
     Session(Map<String, ?> settings, boolean isKey, boolean isInternal, @Nullable BooleanSupplier isClosing) {
         this.registry = registry(settings, isClosing);
         this.isKey = isKey;
+        this.settings = settings;
         this.owner = isInternal ? Objects.toString(settings.get("application.id"), "test") : null;
         this.registers = !settings.containsKey(REGISTERS)
                 || (Boolean) ConfigDef.parseType(REGISTERS, settings.get(REGISTERS), ConfigDef.Type.BOOLEAN);
@@ -58,6 +64,19 @@ final class Session {
             throw new ConfigException(
                     setting, strategy, "expected TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy");
         }
+    }
+
+    /** Has a client of its own, because a page must not wait as long as the application does. */
+    @Nullable
+    String toJson(byte[] bytes) {
+        if (isInMemory(settings)) {
+            return registry.schema(WireFormat.id(bytes)).toJson(WireFormat.payload(bytes));
+        }
+        SchemaReader reader = ofPages;
+        if (reader == null) {
+            ofPages = reader = SchemaReader.withoutRetries(settings);
+        }
+        return reader.toJson(bytes, null);
     }
 
     private static Registry registry(Map<String, ?> settings, @Nullable BooleanSupplier isClosing) {

@@ -2,6 +2,8 @@ package io.splashdam.streams.engine.serde;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,6 +58,17 @@ public record RegistrySerde(Object serde) {
     Serde<?> forApplication(
             Map<String, ?> settings, boolean isKey, boolean isInternal, @Nullable BooleanSupplier isClosing) {
         return (Serde<?>) Objects.requireNonNull(call("forApplication", settings, isKey, isInternal, isClosing));
+    }
+
+    /** Returns the JSON for bytes of a codec in which {@link #of(Codec)} has found this serde. */
+    public String toJson(Codec<?> codec, byte[] bytes) {
+        if (codec.format() instanceof WindowedCodec<?> windowed) {
+            ByteBuffer window = ByteBuffer.wrap(bytes, bytes.length - windowed.windowBytes(), windowed.windowBytes());
+            String key = toJson(windowed.inner(), Arrays.copyOf(bytes, window.position()));
+            String end = windowed.sizeMs() == WindowedCodec.SESSIONS ? ",\"end\":" + window.getLong() : "";
+            return "{\"key\":" + key + ",\"start\":" + window.getLong() + end + "}";
+        }
+        return String.valueOf(call("toJson", (Object) bytes));
     }
 
     String formatName() {
