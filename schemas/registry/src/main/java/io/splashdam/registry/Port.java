@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 record Port(Broker broker, HttpGuard guard, HttpQuotas quotas, Routes routes, String token) implements HttpHandler {
     private static final String CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 
+    /** Applications, connectors and the console of this process have neither ACLs nor quotas. */
+    private static final String OWN_PROCESS = "Process:embedded";
+
     @Override
     public @Nullable SSLEngine newServerEngine() {
         return broker.authentication().newServerEngine();
@@ -39,7 +42,10 @@ record Port(Broker broker, HttpGuard guard, HttpQuotas quotas, Routes routes, St
                 : CONTENT_TYPE;
         try {
             Access access = admit(request);
-            String body = quotas.timed(access.permissions().caller().user(), () -> routes.respond(request, access));
+            Caller caller = access.permissions().caller();
+            String body = caller.principal().equals(OWN_PROCESS)
+                    ? routes.respond(request, access)
+                    : quotas.timed(caller.user(), () -> routes.respond(request, access));
             return new Page(Page.OK, type, body, null, 0);
         } catch (HttpQuotas.Exceeded e) {
             return page(new Refusal(Page.TOO_MANY_REQUESTS, String.valueOf(e.getMessage())), type)
@@ -53,7 +59,7 @@ record Port(Broker broker, HttpGuard guard, HttpQuotas quotas, Routes routes, St
         byte[] login = String.valueOf(request.headers().apply("Authorization")).getBytes(UTF_8);
         if (MessageDigest.isEqual(login, ("Bearer " + token).getBytes(UTF_8))) {
             return new Access(
-                    broker.authorizer().unrestricted(new Caller("Process:embedded", request.peer(), "HTTP")), true);
+                    broker.authorizer().unrestricted(new Caller(OWN_PROCESS, request.peer(), "HTTP")), true);
         }
         require(guard.checkSite(request.headers(), false));
         boolean isPrivate = request.isTls() || request.peer().isLoopbackAddress();

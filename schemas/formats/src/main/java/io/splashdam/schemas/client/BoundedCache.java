@@ -1,5 +1,7 @@
 package io.splashdam.schemas.client;
 
+import java.util.function.ToIntFunction;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -9,14 +11,21 @@ public final class BoundedCache<K, V> {
     private static final int MAX_ENTRIES = 1_000;
 
     private final Map<K, V> entries = new ConcurrentHashMap<>();
+    private final AtomicInteger used = new AtomicInteger();
 
     /** Returns the value of a key. Exceptions of {@code load} are not cached. */
     public V get(K key, Function<K, V> load) {
+        return get(key, load, value -> 1);
+    }
+
+    /** Counts a value as several entries. */
+    V get(K key, Function<K, V> load, ToIntFunction<V> weight) {
         V value = entries.get(key);
         if (value == null) {
             value = load.apply(key);
-            if (entries.size() >= MAX_ENTRIES) {
+            if (used.addAndGet(weight.applyAsInt(value)) > MAX_ENTRIES) {
                 entries.clear();
+                used.set(weight.applyAsInt(value));
             }
             entries.put(key, value);
         }

@@ -29,7 +29,10 @@ public final class RegistryClient implements Registry {
     public static final String TIMEOUT = "schema.registry.timeout.ms";
 
     private final RegistryHttp http;
-    private final BoundedCache<Integer, ParsedSchema> schemas = new BoundedCache<>();
+    private final BoundedCache<Integer, Fetched> schemas = new BoundedCache<>();
+
+    /** The characters of a schema and its references stand for its memory. */
+    private record Fetched(ParsedSchema schema, int chars) {}
 
     /**
      * Creates a client without sending a request. docs/schemas.md lists the settings.
@@ -65,7 +68,7 @@ public final class RegistryClient implements Registry {
 
     @Override
     public ParsedSchema schema(int id) {
-        return schemas.get(id, any -> parse(SchemaVersion.of(send("GET", "/schemas/ids/" + id, null))));
+        return schemas.get(id, any -> parse(SchemaVersion.of(send("GET", "/schemas/ids/" + id, null))), fetched -> 1 + fetched.chars / 2_000).schema;
     }
 
     /** Returns a version of a subject by its number, also after a soft deletion, or the {@code latest} one. */
@@ -75,9 +78,12 @@ public final class RegistryClient implements Registry {
                 send("GET", "/subjects" + segment(subject) + "/versions" + segment(version) + query, null));
     }
 
-    private ParsedSchema parse(SchemaVersion schema) {
+    private Fetched parse(SchemaVersion schema) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        addReferences(schema, each -> version(each.subject(), String.valueOf(each.version())), new HashSet<>(), texts);
+        int chars = schema.text().length() + texts.values().stream().mapToInt(String::length).sum();
         try {
-            return parse(schema, reference -> version(reference.subject(), String.valueOf(reference.version())));
+            return new Fetched(schema.type().parse(schema.text(), texts), chars);
         } catch (InvalidSchemaException e) {
             throw new RegistryRefusal(422, "A schema of the registry cannot be read: " + e.getMessage());
         }

@@ -1,5 +1,6 @@
 package io.splashdam.schemas.client;
 
+import io.splashdam.schemas.format.ParsedSchema;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -74,7 +75,10 @@ public final class SchemaReader {
                 recent.clear();
                 clearedNs = System.nanoTime();
             }
-            recent.put(key, result);
+            // The client keeps the schemas, within its limit.
+            if (!(result instanceof ParsedSchema)) {
+                recent.put(key, result);
+            }
         }
         if (result instanceof KafkaException failure) {
             throw failure;
