@@ -183,7 +183,12 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public String toJson(ByteBuffer payload) {
-        return AvroToJson.convert(schema, payload);
+        return AvroToJson.convert(schema, payload, false);
+    }
+
+    @Override
+    public String toRow(ByteBuffer payload) {
+        return AvroToJson.convert(schema, payload, true);
     }
 
     @Override

@@ -26,6 +26,19 @@ record AvroTime(Temporal origin, ChronoUnit unit, Function<String, Temporal> par
             "local-timestamp-millis", new AvroTime(LOCAL_EPOCH, ChronoUnit.MILLIS, LocalDateTime::parse),
             "local-timestamp-micros", new AvroTime(LOCAL_EPOCH, ChronoUnit.MICROS, LocalDateTime::parse),
             "local-timestamp-nanos", new AvroTime(LOCAL_EPOCH, ChronoUnit.NANOS, LocalDateTime::parse));
+    private static final Map<String, String> OF_DEBEZIUM = Map.of(
+            "io.debezium.time.Date", "date",
+            "io.debezium.time.Time", "time-millis",
+            "io.debezium.time.MicroTime", "time-micros",
+            "io.debezium.time.Timestamp", "local-timestamp-millis",
+            "io.debezium.time.MicroTimestamp", "local-timestamp-micros",
+            "io.debezium.time.NanoTimestamp", "local-timestamp-nanos");
+
+    /** Also knows the times of Debezium, which have a name of Kafka Connect instead of a logical type. */
+    static @Nullable AvroTime ofColumn(Schema type) {
+        String name = OF_DEBEZIUM.get(String.valueOf(type.getProp("connect.name")));
+        return name == null ? of(type) : BY_NAME.get(name);
+    }
 
     static @Nullable AvroTime of(Schema type) {
         return type.getLogicalType() == null

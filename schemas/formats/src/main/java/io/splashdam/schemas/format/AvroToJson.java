@@ -21,23 +21,25 @@ final class AvroToJson {
     private final ByteArrayInputStream bytes;
     private final Decoder in;
     private final JsonGenerator out;
+    private final boolean isRow;
 
-    private AvroToJson(byte[] payload, JsonGenerator out) {
+    private AvroToJson(byte[] payload, JsonGenerator out, boolean isRow) {
         this.bytes = new ByteArrayInputStream(payload);
         this.in = DecoderFactory.get().directBinaryDecoder(bytes, null);
         this.out = out;
+        this.isRow = isRow;
     }
 
-    static String convert(Schema schema, ByteBuffer payload) {
+    static String convert(Schema schema, ByteBuffer payload, boolean isRow) {
         byte[] copy = new byte[payload.remaining()];
         payload.duplicate().get(copy);
         return Json.decode(copy.length, out -> {
+            AvroToJson converter = new AvroToJson(copy, out, isRow);
             if (schema.getType() == Schema.Type.BYTES) {
                 // In Confluent's wire format, a value of the schema "bytes" has no length.
-                writeBytes(schema, copy, out);
+                converter.writeBytes(schema, copy);
                 return;
             }
-            AvroToJson converter = new AvroToJson(copy, out);
             converter.write(schema);
             require(converter.bytes.available() == 0, "Bytes are left after the end of the value.");
         });
@@ -52,8 +54,8 @@ final class AvroToJson {
             case FLOAT -> out.writeNumber(in.readFloat());
             case DOUBLE -> out.writeNumber(in.readDouble());
             case STRING -> out.writeString(readString());
-            case BYTES -> writeBytes(type, read(in.readLong()), out);
-            case FIXED -> writeBytes(type, read(type.getFixedSize()), out);
+            case BYTES -> writeBytes(type, read(in.readLong()));
+            case FIXED -> writeBytes(type, read(type.getFixedSize()));
             case ENUM -> out.writeString(select(type.getEnumSymbols()));
             case UNION -> write(select(type.getTypes()));
             case ARRAY -> {
@@ -83,7 +85,7 @@ final class AvroToJson {
     }
 
     private void writeInteger(Schema type, long value) throws IOException {
-        AvroTime time = AvroTime.of(type);
+        AvroTime time = isRow ? AvroTime.ofColumn(type) : AvroTime.of(type);
         String text = time == null ? null : time.format(value);
         if (text == null) {
             out.writeNumber(value);
@@ -92,7 +94,7 @@ final class AvroToJson {
         }
     }
 
-    private static void writeBytes(Schema type, byte[] value, JsonGenerator out) throws IOException {
+    private void writeBytes(Schema type, byte[] value) throws IOException {
         LogicalTypes.Decimal decimal = decimal(type);
         if (decimal != null) {
             require(value.length <= Json.MAX_DIGITS, "A decimal has too many digits.");
@@ -101,7 +103,7 @@ final class AvroToJson {
             ByteBuffer halves = ByteBuffer.wrap(value);
             out.writeString(new UUID(halves.getLong(), halves.getLong()).toString());
         } else {
-            out.writeBinary(value);
+            Json.writeBytes(value, isRow, out);
         }
     }
 

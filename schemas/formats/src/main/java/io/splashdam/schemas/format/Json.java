@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Base64;
+import java.util.HexFormat;
 import org.apache.kafka.common.errors.SerializationException;
 
 /** Reads and writes JSON within limits, and converts its values without loss. */
@@ -110,6 +111,15 @@ final class Json {
             throw new SerializationException("The payload does not match its schema: it ends within a value.", e);
         } catch (IOException | RuntimeException e) {
             throw new SerializationException("The payload does not match its schema: " + firstLine(e), e);
+        }
+    }
+
+    /** Writes bytes in Base64, or for a row as PostgreSQL and the JDBC connectors do. */
+    static void writeBytes(byte[] value, boolean isRow, JsonGenerator out) throws IOException {
+        if (isRow) {
+            out.writeString("\\x" + HexFormat.of().formatHex(value));
+        } else {
+            out.writeBinary(value);
         }
     }
 

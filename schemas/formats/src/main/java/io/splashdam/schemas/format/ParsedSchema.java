@@ -45,6 +45,11 @@ public interface ParsedSchema {
      */
     String toJson(ByteBuffer payload);
 
+    /** Returns a payload like {@link #toJson}, but in the form for the columns of a table that docs/schemas.md describes. */
+    default String toRow(ByteBuffer payload) {
+        return toJson(payload);
+    }
+
     /**
      * Returns the payload for JSON in the form of {@link #toJson}.
      *

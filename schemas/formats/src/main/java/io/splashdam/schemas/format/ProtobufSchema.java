@@ -181,7 +181,13 @@ public final class ProtobufSchema implements ParsedSchema {
     @Override
     public String toJson(ByteBuffer payload) {
         ByteBuffer rest = payload.duplicate();
-        return ProtobufToJson.convert(readMessageIndexes(rest), rest, symbols);
+        return ProtobufToJson.convert(readMessageIndexes(rest), rest, symbols, false);
+    }
+
+    @Override
+    public String toRow(ByteBuffer payload) {
+        ByteBuffer rest = payload.duplicate();
+        return ProtobufToJson.convert(readMessageIndexes(rest), rest, symbols, true);
     }
 
     @Override

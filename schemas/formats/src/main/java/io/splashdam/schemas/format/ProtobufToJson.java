@@ -15,6 +15,7 @@ import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,16 +42,18 @@ final class ProtobufToJson {
     private final ProtobufSymbols symbols;
     private final JsonGenerator out;
     private final Steps memory = new Steps(0);
+    private final boolean isRow;
     private int anyDepth;
 
-    private ProtobufToJson(ProtobufSymbols symbols, JsonGenerator out) {
+    private ProtobufToJson(ProtobufSymbols symbols, JsonGenerator out, boolean isRow) {
         this.symbols = symbols;
         this.out = out;
+        this.isRow = isRow;
     }
 
-    static String convert(Descriptor type, ByteBuffer bytes, ProtobufSymbols symbols) {
+    static String convert(Descriptor type, ByteBuffer bytes, ProtobufSymbols symbols, boolean isRow) {
         return Json.decode(bytes.remaining(), out -> {
-            var printer = new ProtobufToJson(symbols, out);
+            var printer = new ProtobufToJson(symbols, out, isRow);
             printer.message(printer.parse(type, UnsafeByteOperations.unsafeWrap(bytes)));
         });
     }
@@ -91,12 +94,19 @@ final class ProtobufToJson {
     }
 
     private void message(Message message) throws IOException {
-        if (hasOwnJson(message.getDescriptorForType())) {
+        Descriptor type = message.getDescriptorForType();
+        if (isRow
+                && type.getFile().getName().equals("google/protobuf/wrappers.proto")
+                && type.getFields().size() == 1) {
+            value(type.getFields().get(0), message.getField(type.getFields().get(0)));
+            return;
+        }
+        if (hasOwnJson(type)) {
             out.writeRawValue(WELL_KNOWN.print(message));
             return;
         }
         out.writeStartObject();
-        if (isAny(message.getDescriptorForType()) && message.getSerializedSize() > 0) {
+        if (isAny(type) && message.getSerializedSize() > 0) {
             any(Any.newBuilder().mergeFrom(message).build());
         } else {
             fields(message);
@@ -125,19 +135,25 @@ final class ProtobufToJson {
     }
 
     private void fields(Message message) throws IOException {
-        for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {
-            FieldDescriptor field = entry.getKey();
-            out.writeFieldName(field.isExtension() ? "[" + field.getFullName() + "]" : field.getJsonName());
-            if (field.isMapField()) {
-                map(field.getMessageType().getFields(), (List<?>) entry.getValue());
+        // A row has all fields, because the column of a missing field would keep its old value.
+        Set<FieldDescriptor> fields =
+                new LinkedHashSet<>(isRow ? message.getDescriptorForType().getFields() : List.of());
+        fields.addAll(message.getAllFields().keySet());
+        for (FieldDescriptor field : fields) {
+            String name = isRow ? field.getName() : field.getJsonName();
+            out.writeFieldName(field.isExtension() ? "[" + field.getFullName() + "]" : name);
+            if (field.hasPresence() && !message.hasField(field) && !field.hasDefaultValue()) {
+                out.writeNull();
+            } else if (field.isMapField()) {
+                map(field.getMessageType().getFields(), (List<?>) message.getField(field));
             } else if (field.isRepeated()) {
                 out.writeStartArray();
-                for (Object item : (List<?>) entry.getValue()) {
+                for (Object item : (List<?>) message.getField(field)) {
                     value(field, item);
                 }
                 out.writeEndArray();
             } else {
-                value(field, entry.getValue());
+                value(field, message.getField(field));
             }
         }
     }
@@ -161,10 +177,11 @@ final class ProtobufToJson {
     private void value(FieldDescriptor field, Object value) throws IOException {
         switch (field.getJavaType()) {
             case INT, BOOLEAN -> out.writeRawValue(text(field, value));
-            case LONG, STRING -> out.writeString(text(field, value));
+            case LONG -> out.writeRawValue(isRow ? text(field, value) : '"' + text(field, value) + '"');
+            case STRING -> out.writeString((String) value);
             case FLOAT -> out.writeNumber((Float) value);
             case DOUBLE -> out.writeNumber((Double) value);
-            case BYTE_STRING -> out.writeBinary(((ByteString) value).toByteArray());
+            case BYTE_STRING -> Json.writeBytes(((ByteString) value).toByteArray(), isRow, out);
             case MESSAGE -> message((Message) value);
             case ENUM -> {
                 EnumValueDescriptor symbol = (EnumValueDescriptor) value;
