@@ -25,6 +25,20 @@ public interface SinkConnector {
         return "its target keeps what it has received; empty it, or it gets these results twice";
     }
 
+    /** Returns what the sink receives instead of keys and values with the id of a schema, if there is a registry. */
+    default Decoding decoding() {
+        return Decoding.NOTHING;
+    }
+
+    /** Specifies which parts of a record are decoded. */
+    enum Decoding {
+        NOTHING,
+        /** A value becomes one line of JSON. */
+        VALUES,
+        /** In addition, the key of a record without a value becomes the text of its only field. */
+        VALUES_AND_DELETED_KEYS
+    }
+
     /**
      * Holds the parameters for opening a sink.
      *

@@ -2,6 +2,7 @@ package io.splashdam.connect;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -51,5 +52,15 @@ class ArchitectureTest {
             .dependOnClassesThat(resideInAnyPackage(
                             "io.splashdam.broker.local..", "io.splashdam.broker.ring..", "org.apache.kafka..")
                     // Records have Kafka's headers.
-                    .and(not(resideInAnyPackage("org.apache.kafka.common.header.."))));
+                    .and(not(resideInAnyPackage("org.apache.kafka.common.header..")))
+                    // The client of a schema registry reports its failures with these classes.
+                    .and(not(nameMatching("org.apache.kafka.common.errors.(Serialization|Retriable)Exception"))));
+
+    @ArchTest
+    static final ArchRule theSchemasAreOptional = noClasses()
+            .that()
+            .doNotHaveSimpleName("SinkDecoder")
+            .should()
+            .accessClassesThat()
+            .resideInAPackage("io.splashdam.schemas..");
 }

@@ -58,6 +58,7 @@ record PipelineSettings(
     private static final Pattern CLIENT_KEY =
             Pattern.compile("(security|sasl|ssl|((main|restore|global)\\.)?consumer|producer|admin)\\..*"
                     + "|cluster\\.timeout\\.ms|replication\\.factor");
+    private static final Pattern REGISTRY_KEY = Pattern.compile("(schema\\.registry|basic\\.auth|bearer\\.auth)\\..*");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
     private static final Set<String> OPTIONS =
             Set.of("app", "classpath", "embedded", "bootstrap", "listen", "http", "console", "schemas");
@@ -95,6 +96,10 @@ record PipelineSettings(
             }
             broker.put("schemas.listener", schemas);
         }
+        if (!worker.containsKey("connect.schema.registry.url")) {
+            take(new TreeMap<>(left), REGISTRY_KEY.asMatchPredicate())
+                    .forEach((key, value) -> worker.putIfAbsent("connect." + key, value));
+        }
         // A single application may have settings of its own that begin with "app.".
         Map<String, Map<String, String>> apps =
                 app == null ? apps(take(left, key -> key.startsWith("app."))) : Map.of();
@@ -130,9 +135,9 @@ record PipelineSettings(
                 worker);
     }
 
-    /** Returns those of the shared settings that are only for Kafka's clients, which connectors use too. */
+    /** Returns those of the shared settings that are only for the clients of Kafka and a schema registry, which connectors use too. */
     Map<String, String> clientSettings() {
-        return take(new TreeMap<>(shared), CLIENT_KEY.asMatchPredicate());
+        return take(new TreeMap<>(shared), CLIENT_KEY.asMatchPredicate().or(REGISTRY_KEY.asMatchPredicate()));
     }
 
     private static Map<String, String> take(Map<String, String> keys, Predicate<String> isWanted) {

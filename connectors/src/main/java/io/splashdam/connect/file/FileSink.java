@@ -63,6 +63,11 @@ public record FileSink(Path directory, String extension, long rollBytes, long ro
     }
 
     @Override
+    public Decoding decoding() {
+        return Decoding.VALUES;
+    }
+
+    @Override
     public String system() {
         return "files in " + directory;
     }

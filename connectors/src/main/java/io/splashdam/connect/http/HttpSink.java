@@ -83,6 +83,14 @@ public record HttpSink(
     }
 
     @Override
+    public Decoding decoding() {
+        boolean isJson = target.headers().entrySet().stream()
+                .allMatch(header -> !header.getKey().equalsIgnoreCase("Content-Type")
+                        || header.getValue().contains("json"));
+        return isJson ? Decoding.VALUES : Decoding.NOTHING;
+    }
+
+    @Override
     public String system() {
         return "http " + target.url().getHost();
     }

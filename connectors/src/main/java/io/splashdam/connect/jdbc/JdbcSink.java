@@ -67,6 +67,11 @@ public record JdbcSink(
     }
 
     @Override
+    public Decoding decoding() {
+        return Decoding.VALUES_AND_DELETED_KEYS;
+    }
+
+    @Override
     public String system() {
         return "table " + table;
     }

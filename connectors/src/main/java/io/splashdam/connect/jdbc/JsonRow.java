@@ -80,6 +80,9 @@ final class JsonRow {
      */
     @Nullable
     Object[] read(byte[] value) throws BadRowException {
+        if (value.length > 0 && value[0] == 0) {
+            throw new BadRowException(NO_OBJECT + "; if it has a schema, set schema.registry.url for the pipeline");
+        }
         try (JsonParser in = JSON.createParser(value)) {
             if (in.nextToken() != JsonToken.START_OBJECT) {
                 throw new BadRowException(NO_OBJECT);

@@ -3,6 +3,7 @@ package io.splashdam.connect.pipeline;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.runtime.ConnectorStatus;
+import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
@@ -69,7 +70,7 @@ public final class Pipeline implements AutoCloseable {
      * Creates a pipeline with any number of applications.
      *
      * @param logClient is closed with the pipeline
-     * @param clientSettings the settings of the Kafka clients of the connectors. The applications have their own
+     * @param clientSettings the settings of the connectors for Kafka and a schema registry. The applications have their own
      */
     public Pipeline(PipelineParts parts, LogClient logClient, Map<String, String> clientSettings) {
         this.parts = parts;
@@ -82,7 +83,10 @@ public final class Pipeline implements AutoCloseable {
                 .map(each -> new KafkaStreams(each.topology().withoutConnectors(), each.config(), shared))
                 .toList();
         Lifecycle.connect(apps.stream().map(KafkaStreams::internals).toList());
-        this.connectors = new ConnectRunner(parts.id(), this.logClient);
+        Map<String, ?> registry = apps.size() == 1 && !clientSettings.containsKey(RegistryClient.URL)
+                ? parts.applications().get(0).config().originals()
+                : clientSettings;
+        this.connectors = new ConnectRunner(parts.id(), this.logClient, registry);
     }
 
     /** Runs the checks of the topics and of all applications. Returns the topics that have to be created. */

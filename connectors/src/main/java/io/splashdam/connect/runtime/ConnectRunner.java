@@ -4,11 +4,14 @@ import io.splashdam.broker.console.PushedReports;
 import io.splashdam.broker.console.Site;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SourceConnector;
+import io.splashdam.schemas.client.RegistryClient;
+import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.http.ConsoleHost;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,7 @@ public final class ConnectRunner implements AutoCloseable {
 
     private final String applicationId;
     private final LogClient logClient;
+    private final Map<String, Object> registrySettings;
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
     /** By name. Guarded by {@code this}. */
     private final Map<String, ConnectorTask> tasks = new LinkedHashMap<>();
@@ -54,9 +58,19 @@ public final class ConnectRunner implements AutoCloseable {
      * @param logClient is not closed by this class. The caller closes it after the runner
      */
     public ConnectRunner(String applicationId, LogClient logClient) {
+        this(applicationId, logClient, Map.of());
+    }
+
+    /** Creates a runner whose sinks use the schema registry that the settings name, or else that of an embedded broker. */
+    public ConnectRunner(String applicationId, LogClient logClient, Map<String, ?> registrySettings) {
         this.applicationId = applicationId;
         this.logClient = logClient;
-        if (logClient.host() instanceof ConsoleHost host) {
+        this.registrySettings = new HashMap<>(registrySettings);
+        HostBroker broker = logClient.host();
+        if (broker != null && !registrySettings.containsKey(RegistryClient.URL)) {
+            this.registrySettings.putAll(broker.registrySettings());
+        }
+        if (broker instanceof ConsoleHost host) {
             sites.add(host.site());
         }
     }
@@ -102,6 +116,7 @@ public final class ConnectRunner implements AutoCloseable {
                 connector,
                 logClient,
                 settings,
+                registrySettings,
                 InstantSource.system(),
                 random()));
     }

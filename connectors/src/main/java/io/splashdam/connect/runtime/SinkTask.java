@@ -48,6 +48,7 @@ final class SinkTask extends ConnectorTask {
     private final String system;
     private final LogClient logClient;
     private final DeadLetters deadLetters;
+    private final SinkDecoder decoder;
     private final InputLags lags = new InputLags();
     private final List<SinkRecord> pendingRecords = new ArrayList<>();
     private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
@@ -70,6 +71,7 @@ final class SinkTask extends ConnectorTask {
             SinkConnector connector,
             LogClient logClient,
             ConnectSettings settings,
+            Map<String, ?> registrySettings,
             InstantSource clock,
             RandomGenerator random) {
         super(name, settings, clock, random);
@@ -79,6 +81,7 @@ final class SinkTask extends ConnectorTask {
         this.system = connector.system();
         this.logClient = logClient;
         this.deadLetters = new DeadLetters(name, settings);
+        this.decoder = new SinkDecoder(connector.decoding(), registrySettings);
     }
 
     @Override
@@ -274,7 +277,7 @@ final class SinkTask extends ConnectorTask {
         boolean isWritten = false;
         while (!isWritten) {
             try {
-                to.write(left, next);
+                decoder.write(to, left, next);
                 isWritten = true;
             } catch (RejectedRecords e) {
                 reject(e, commit, left);

@@ -1,0 +1,112 @@
+package io.splashdam.connect.runtime;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.RejectedRecords;
+import io.splashdam.connect.RetriableFailure;
+import io.splashdam.connect.Sink;
+import io.splashdam.connect.SinkConnector.Decoding;
+import io.splashdam.connect.SinkRecord;
+import io.splashdam.schemas.client.RegistryClient;
+import io.splashdam.schemas.client.WireFormat;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SerializationException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes records to a sink, with JSON in place of what has a schema. The optional jars of the schemas are loaded for the
+ * first such record. Used by the thread of a task.
+ */
+final class SinkDecoder {
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private final Decoding decoding;
+    private final Map<String, ?> registrySettings;
+    private @Nullable RegistryClient registry;
+
+    SinkDecoder(Decoding decoding, Map<String, ?> registrySettings) {
+        this.decoding = registrySettings.containsKey(RegistryClient.URL) ? decoding : Decoding.NOTHING;
+        this.registrySettings = registrySettings;
+    }
+
+    /** Calls {@link Sink#write}. The rejected records are the original ones, so that dead letters keep their bytes. */
+    void write(Sink sink, List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
+            throws IOException, RejectedRecords {
+        Map<SinkRecord, String> reasons = new IdentityHashMap<>();
+        List<SinkRecord> decoded = new ArrayList<>(records.size());
+        for (SinkRecord record : records) {
+            try {
+                decoded.add(decode(record));
+            } catch (SerializationException e) {
+                reasons.put(record, "cannot be decoded: " + e.getMessage());
+            }
+        }
+        if (!reasons.isEmpty()) {
+            throw new RejectedRecords(reasons);
+        }
+        try {
+            sink.write(decoded, nextOffsets);
+        } catch (RejectedRecords e) {
+            for (int i = 0; i < records.size(); i++) {
+                if (e.reasons().containsKey(decoded.get(i))) {
+                    reasons.put(records.get(i), e.reasons().get(decoded.get(i)));
+                }
+            }
+            throw new RejectedRecords(reasons);
+        }
+    }
+
+    private SinkRecord decode(SinkRecord record) throws IOException {
+        boolean isDeletion = record.value() == null && decoding == Decoding.VALUES_AND_DELETED_KEYS;
+        byte[] bytes = isDeletion ? record.key() : record.value();
+        // Confluent's wire format begins with a zero, and text does not.
+        if (decoding == Decoding.NOTHING || bytes == null || bytes.length == 0 || bytes[0] != 0) {
+            return record;
+        }
+        byte[] key = isDeletion ? onlyField(row(bytes)).getBytes(UTF_8) : record.key();
+        byte[] value = isDeletion ? null : row(bytes).getBytes(UTF_8);
+        return new SinkRecord(
+                record.partition(),
+                record.offset(),
+                record.timestampMs(),
+                key,
+                value,
+                record.headers(),
+                record.topicId());
+    }
+
+    private String row(byte[] bytes) throws IOException {
+        try {
+            if (registry == null) {
+                // The task retries, so that its status shows the failure and it can be stopped.
+                registry = new RegistryClient(registrySettings, failure -> false);
+            }
+            return registry.schema(WireFormat.id(bytes)).toRow(WireFormat.payload(bytes));
+        } catch (RetriableException e) {
+            throw new RetriableFailure(String.valueOf(e.getMessage()), e);
+        } catch (NoClassDefFoundError e) {
+            throw new IOException("a record has a schema; add the dependency io.splashdam:splashdam-schemas", e);
+        }
+    }
+
+    private static String onlyField(String json) throws IOException {
+        try (JsonParser key = JSON.createParser(json)) {
+            boolean isObject = key.nextToken() == JsonToken.START_OBJECT;
+            JsonToken field = isObject ? key.nextValue() : key.currentToken();
+            String text = key.getText();
+            if (!field.isScalarValue() || field == JsonToken.VALUE_NULL || key.nextToken() == JsonToken.FIELD_NAME) {
+                throw new SerializationException("a record without a value needs a key with exactly one simple field");
+            }
+            return text;
+        }
+    }
+}
