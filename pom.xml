@@ -88,6 +88,8 @@
     <jackson.version>2.22.4</jackson.version>
     <jackson.annotations.version>2.22</jackson.annotations.version>
     <avro.version>1.12.2</avro.version>
+    <!-- Maps the data of Kafka Connect to Avro (ADR 119). -->
+    <apicurio.version>2.6.13.Final</apicurio.version>
     <protobuf.version>4.36.2</protobuf.version>
     <gson.version>2.15.0</gson.version>
     <!-- Version 3 needs Jackson 3. -->

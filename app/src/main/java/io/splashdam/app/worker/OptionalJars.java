@@ -39,7 +39,8 @@ public enum OptionalJars {
         ClassLoader shared = new ClassLoader(ClassLoader.getPlatformClassLoader()) {
             @Override
             protected Class<?> findClass(String name) throws ClassNotFoundException {
-                return SHARED.stream().anyMatch(name::startsWith)
+                // The worker has its own copy of the schemas, which use its Avro, Jackson and kafka-clients.
+                return SHARED.stream().anyMatch(name::startsWith) && !name.startsWith("io.splashdam.schemas.")
                         ? OptionalJars.class.getClassLoader().loadClass(name)
                         : super.findClass(name);
             }

@@ -24,9 +24,15 @@ import java.util.function.Supplier;
  * @param name belongs to no other living worker, and if possible to the predecessor of this one
  * @param administrators who may use the REST API
  * @param hostNames the names of the broker in this process
+ * @param registry the settings for the schema registry of the broker in this process, if it has one
  */
 public record WorkerPlace(
-        String bootstrap, Map<String, ?> client, String name, HttpUsers administrators, List<String> hostNames) {
+        String bootstrap,
+        Map<String, ?> client,
+        String name,
+        HttpUsers administrators,
+        List<String> hostNames,
+        Map<String, String> registry) {
     /**
      * Describes the broker of this process. The worker logs in as the node, or as the administrator of a single broker.
      *
@@ -43,7 +49,8 @@ public record WorkerPlace(
                     broker.client().clientSettings(),
                     name,
                     administrators,
-                    hostNames);
+                    hostNames,
+                    broker.schemaRegistrySettings());
         }
         Path login = data.resolve(SecurityDirectory.NAME).resolve("client.properties");
         return new WorkerPlace(
@@ -51,7 +58,8 @@ public record WorkerPlace(
                 Files.exists(login) ? PropertiesFile.read(login, "") : Map.of(),
                 name,
                 administrators,
-                hostNames);
+                hostNames,
+                broker.schemaRegistrySettings());
     }
 
     /** Describes a cluster in other processes, which checks the logins of the REST API. */
@@ -64,7 +72,8 @@ public record WorkerPlace(
                     client,
                     settings.nameByAddress(),
                     settings.requiresLogin() ? ClusterUsers.administrators(login) : HttpUsers.EVERYONE,
-                    List.of());
+                    List.of(),
+                    Map.of());
         } catch (StartFailure e) {
             throw CommandFailure.usage(
                     "the passwords of the REST API cannot be checked, because the worker uses neither PLAIN nor SCRAM",

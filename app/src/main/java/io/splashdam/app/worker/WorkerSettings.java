@@ -152,6 +152,9 @@ public record WorkerSettings(Map<String, String> given) {
         security(place.client())
                 .forEach((key, value) -> Stream.of("", "producer.", "consumer.", "admin.")
                         .forEach(prefix -> all.put(prefix + key, value)));
+        if (!given.containsKey("schema.registry.url")) {
+            all.putAll(place.registry());
+        }
         all.putAll(given);
         place.hostNames().forEach(host -> all.merge(PluginWorker.HOST_NAMES, host, (own, more) -> own + "," + more));
         all.put("bootstrap.servers", place.bootstrap());

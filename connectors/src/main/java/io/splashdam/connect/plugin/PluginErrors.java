@@ -28,6 +28,12 @@ public final class PluginErrors {
     private record Remedy(String symptom, String text) {}
 
     private static final List<Remedy> REMEDIES = List.of(
+            new Remedy(
+                    "io\\.confluent\\.connect\\.avro\\.AvroConverter could not be found",
+                    "name the built-in AvroConverter without a package, which has the same format"),
+            new Remedy(
+                    "Illegal (character in|initial character):",
+                    "rename it for Avro, as Debezium's schema.name.adjustment.mode and field.name.adjustment.mode do"),
             new Remedy("not a subtype", "remove the jars of Jackson and Kafka from the plugin's folder"),
             new Remedy(
                     "NoClassDefFound|ClassNotFound|No suitable driver|Class \\S+ could not be found",

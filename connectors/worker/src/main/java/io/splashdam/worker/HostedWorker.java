@@ -53,6 +53,7 @@ public final class HostedWorker implements PluginWorker {
     }
 
     private String open(PluginWorker.Context context, Plugins plugins, DistributedConfig config) throws Exception {
+        AvroConverter.workerSettings = config.originals();
         var server = new GuardedServer(config, context.administrators());
         started.push(server::stop);
         // The port is bound first, which proves that an earlier process with this address is dead.

@@ -52,6 +52,7 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -417,6 +418,14 @@ public final class Broker implements AutoCloseable {
             return null;
         }
         return at.isEveryAddress() ? "http://127.0.0.1:" + schemaRegistry.port() : schemaRegistry.url();
+    }
+
+    /** Returns the settings with which a client in this process may do everything in the registry; empty if there is none. */
+    public Map<String, String> schemaRegistrySettings() {
+        String url = schemaRegistryUrl();
+        return url == null || schemaRegistry == null
+                ? Map.of()
+                : Map.of("schema.registry.url", url, "bearer.auth.token", schemaRegistry.token());
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.splashdam.streams.embedded;
 
-import io.splashdam.broker.SchemaRegistryFactory;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ConsoleFactory;
@@ -34,10 +33,7 @@ record EmbeddedHost(Splashdam splashdam) implements HostBroker, ConsoleHost {
 
     @Override
     public Map<String, ?> registrySettings() {
-        SchemaRegistryFactory.Server registry = splashdam.broker().schemaRegistry();
-        return registry == null
-                ? Map.of()
-                : Map.of("schema.registry.url", splashdam.schemaRegistryUrl(), "bearer.auth.token", registry.token());
+        return splashdam.broker().schemaRegistrySettings();
     }
 
     /** Returns a serde for a topic, with the broker's schema registry if the serde needs one. */

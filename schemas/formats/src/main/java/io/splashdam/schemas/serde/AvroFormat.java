@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +30,7 @@ import org.apache.avro.specific.SpecificDatumWriter;
 import org.apache.avro.specific.SpecificRecordBase;
 import org.apache.avro.util.ClassSecurityValidator;
 import org.apache.avro.util.Utf8;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Writes Avro's binary encoding. */
@@ -62,12 +64,15 @@ enum AvroFormat implements Format {
                 if (!((GenericContainer) value).getSchema().equals(schema)) {
                     throw new IllegalArgumentException("the record has another schema than its serde");
                 }
-                return value;
+                return value instanceof AvroValue wrapped ? wrapped.value() : value;
             };
             return binding(
                     GenericContainer.class,
                     schema,
-                    writer(new GenericDatumWriter<>(schema), checked),
+                    // In Confluent's wire format, a value of the schema "bytes" has no length.
+                    schema.getType() == Schema.Type.BYTES
+                            ? value -> Utils.toArray((ByteBuffer) checked.apply(value))
+                            : writer(new GenericDatumWriter<>(schema), checked),
                     writer -> reader(new GenericData(), writer, schema),
                     null);
         }
