@@ -11,6 +11,7 @@
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

@@ -13,4 +13,4 @@ CREATE TRIGGER refuse BEFORE TRUNCATE ON customers EXECUTE FUNCTION refuse();
 CREATE TRIGGER refuse BEFORE TRUNCATE ON orders EXECUTE FUNCTION refuse();
 
 \connect reports
-CREATE TABLE report (id bigint PRIMARY KEY, customer text NOT NULL, cents bigint NOT NULL);
+CREATE TABLE report (id bigint PRIMARY KEY, customer bigint NOT NULL, cents bigint NOT NULL, name text NOT NULL);

@@ -1,53 +1,54 @@
 package io.splashdam.samples.postgres;
 
-import io.splashdam.streams.KeyValue;
+import io.splashdam.schemas.serde.SchemaSerdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Produced;
-import io.splashdam.streams.serde.JsonSerde;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericRecord;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 
-/** Keeps each order together with the current name of its customer, through inserts, updates and deletes of both. */
+/**
+ * Keeps each order together with the current name of its customer, through inserts, updates and deletes of both. The
+ * records are generic, so a new column of the orders reaches the report without a change of this class.
+ */
 public final class OrderReport {
-    /** The JDBC sink needs the types of the columns, in the envelope of Kafka Connect's JsonConverter. */
-    private static final Schema KEY = new Schema("struct", List.of(new Field("id", "int64")));
-
-    private static final Schema ROW =
-            new Schema("struct", List.of(new Field("customer", "string"), new Field("cents", "int64")));
-
-    public record Key(long id) {}
-
-    public record Customer(long id, String name) {}
-
-    public record Order(long id, long customer, long cents) {}
-
-    public record Row(String customer, long cents) {}
-
-    public record Field(String field, String type) {}
-
-    public record Schema(String type, List<Field> fields) {}
-
-    public record Envelope(Schema schema, Object payload) {}
+    /** The schema of the report for each schema of the orders. */
+    private static final Map<Schema, Schema> SCHEMAS = new ConcurrentHashMap<>();
 
     private OrderReport() {}
 
     public static Topology topology() {
         StreamsBuilder builder = new StreamsBuilder();
-        var keys = JsonSerde.of(Key.class);
-        var envelopes = JsonSerde.of(Envelope.class);
-        KTable<Key, Customer> customers =
-                builder.table("shop.public.customers", Consumed.with(keys, JsonSerde.of(Customer.class)));
-        builder.table("shop.public.orders", Consumed.with(keys, JsonSerde.of(Order.class)))
-                .join(
-                        customers,
-                        (Order order) -> new Key(order.customer()),
-                        (order, customer) -> new Row(customer.name(), order.cents()))
+        Serde<GenericRecord> rows = SchemaSerdes.avro();
+        KTable<Long, GenericRecord> customers =
+                builder.table("shop.public.customers", Consumed.with(Serdes.Long(), rows));
+        builder.table("shop.public.orders", Consumed.with(Serdes.Long(), rows))
+                .join(customers, (GenericRecord order) -> (Long) order.get("customer"), OrderReport::row)
                 .toStream()
-                // A tombstone deletes the row.
-                .map((key, row) -> KeyValue.pair(new Envelope(KEY, key), row == null ? null : new Envelope(ROW, row)))
-                .to("report", Produced.with(envelopes, envelopes));
+                .to("report", Produced.with(Serdes.Long(), rows));
         return builder.build();
+    }
+
+    private static GenericRecord row(GenericRecord order, GenericRecord customer) {
+        GenericRecord row = new GenericData.Record(SCHEMAS.computeIfAbsent(order.getSchema(), OrderReport::withName));
+        order.getSchema().getFields().forEach(field -> row.put(field.name(), order.get(field.pos())));
+        row.put("name", customer.get("name"));
+        return row;
+    }
+
+    private static Schema withName(Schema order) {
+        List<Schema.Field> fields = new ArrayList<>();
+        order.getFields().forEach(field -> fields.add(new Schema.Field(field, field.schema())));
+        fields.add(new Schema.Field("name", Schema.create(Schema.Type.STRING)));
+        return Schema.createRecord("Report", null, "shop", false, fields);
     }
 }

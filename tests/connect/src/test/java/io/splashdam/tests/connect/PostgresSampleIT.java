@@ -16,22 +16,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of samples/postgres/README.md, and kills the pipeline while both tables change. */
+/** Runs the commands of samples/postgres/README.md, adds a column, and kills the pipeline while both tables change. */
 class PostgresSampleIT {
     private static final Path SAMPLES = Path.of("../../samples").toAbsolutePath();
-    private static final String JOIN =
-            "SELECT o.id, name, cents FROM orders o JOIN customers c ON c.id = customer ORDER BY 1";
+    private static final String JOIN = "SELECT o.*, name FROM orders o JOIN customers c ON c.id = customer ORDER BY 1";
     private static final String REPORT = "SELECT * FROM report ORDER BY 1";
 
     private final long seed = Long.getLong("seed", System.nanoTime());
     private final Random random = new Random(seed);
     private long nextOrder = 4;
+    private boolean hasNotes;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path temp;
@@ -78,8 +79,10 @@ class PostgresSampleIT {
                     "SPLASHDAM_CONNECT",
                     address));
             machine.start(List.of("sh", "-ec", blocks.get(1))).awaitExit(0);
-            String run =
-                    blocks.get(2).replace("bin/splashdam ", "").replace("&", "--listen 0 --set connect=" + address);
+            String run = blocks.get(2)
+                    .replace("bin/splashdam ", "")
+                    .replace("&", "--listen 0 --schemas 127.0.0.1:0 --set connect=" + address);
+            assertThat(blocks.get(4)).startsWith("kill -9").endsWith(blocks.get(2));
             try (Connection shop = connect(postgres, "shop");
                     Connection reports = connect(postgres, "reports")) {
                 var pipeline = machine.start(run);
@@ -87,22 +90,32 @@ class PostgresSampleIT {
                 try (Statement sql = shop.createStatement()) {
                     assertThatThrownBy(() -> sql.execute("TRUNCATE orders")).hasMessageContaining("use DELETE");
                 }
+                // These orders stay in the store with the first schema.
+                changeUntilCopied(shop, reports);
                 awaitEqual(shop, reports);
                 assertThat(machine.start(List.of("sh", "-ec", blocks.get(3))).awaitExit(0))
                         .containsPattern("orders-shop +source +PostgresConnector +RUNNING");
+                hasNotes = true;
                 for (int kill = 0; kill < kills; kill++) {
                     changeUntilCopied(shop, reports);
                     pipeline.kill();
+                    machine.start(List.of(
+                                    "sh", "-ec", blocks.get(4).lines().toList().get(1)))
+                            .awaitExit(0);
                     change(shop);
                     pipeline = machine.start(run);
                 }
                 changeUntilCopied(shop, reports);
                 awaitEqual(shop, reports);
+                machine.start(List.of("bash", "-ec", blocks.get(5))).awaitExit(0);
+                assertThat(rows(reports, REPORT))
+                        .anyMatch(row -> String.valueOf(row.get("note")).startsWith("note"));
+                String registry = " --schemas " + pipeline.field("schemas");
                 // Each change of an order has new cents, so a repeated change would be an equal record.
                 assertThat(Machine.command(
                                         0,
                                         "consume --topic shop.public.orders --from-beginning -e --isolation-level read_committed --bootstrap "
-                                                + pipeline.field("kafka"))
+                                                + pipeline.field("kafka") + registry)
                                 .lines()
                                 .filter(line -> line.contains("cents")))
                         .hasSizeGreaterThan((int) nextOrder)
@@ -144,7 +157,8 @@ class PostgresSampleIT {
             for (int i = 0; i < 20; i++) {
                 int customer = random.nextInt(30);
                 long order = random.nextLong(nextOrder);
-                sql.execute("INSERT INTO orders VALUES (" + nextOrder++ + ", " + customer + ", 0)");
+                sql.execute("INSERT INTO orders VALUES (" + nextOrder++ + ", " + customer
+                        + (hasNotes && i % 2 == 0 ? ", 0, 'note " + i + "')" : ", 0)"));
                 sql.execute(
                         switch (random.nextInt(8)) {
                             case 0 -> "DELETE FROM customers WHERE id = " + customer;
@@ -159,12 +173,17 @@ class PostgresSampleIT {
         }
     }
 
-    private static List<String> rows(Connection database, String query) throws SQLException {
+    /** Returns the values by the names of their columns, whose order differs between the tables. */
+    private static List<Map<String, Object>> rows(Connection database, String query) throws SQLException {
         try (Statement sql = database.createStatement();
                 ResultSet result = sql.executeQuery(query)) {
-            List<String> rows = new ArrayList<>();
+            List<Map<String, Object>> rows = new ArrayList<>();
             while (result.next()) {
-                rows.add(result.getLong(1) + " " + result.getString(2) + " " + result.getLong(3));
+                Map<String, Object> row = new TreeMap<>();
+                for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+                    row.put(result.getMetaData().getColumnLabel(i), result.getObject(i));
+                }
+                rows.add(row);
             }
             return rows;
         }

@@ -5,12 +5,18 @@ import static io.splashdam.tests.connect.Machine.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.splashdam.connect.jdbc.Postgres;
 import io.splashdam.tests.connect.PluginLibrary.Handle;
 import java.io.File;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +45,7 @@ class RealPluginsIT {
     private Machine machine;
     private Machine.Running broker;
     private String login = "";
+    private String options = "";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path temp;
@@ -93,21 +100,88 @@ class RealPluginsIT {
 
         killDuringFirstCommit();
         try (var iceberg = new PluginLibrary(plugin)) {
-            Handle tables =
-                    iceberg.type("org.apache.iceberg.hadoop.HadoopTables").call("new");
-            List<String> copied = copyThroughAKill(batch -> produce(broker, batch), () -> {
-                assertThat(temp.resolve("db/events/metadata/version-hint.text")).exists();
-                Handle scan = iceberg.type("org.apache.iceberg.data.IcebergGenerics")
-                        .call("read", tables.call("load", temp + "/db/events").value())
-                        .call("build");
-                List<String> rows = new ArrayList<>();
-                for (Object row : (Iterable<?>) scan.value()) {
-                    rows.add(record(new Handle(row).call("getField", "n").value()));
-                }
-                return rows;
-            });
+            List<String> copied = copyThroughAKill(batch -> produce(broker, batch), () -> numbers(rows(iceberg)));
             assertThat(copied).doesNotHaveDuplicates();
         }
+    }
+
+    @Test
+    void debeziumWritesAvroAndIcebergReadsIt() throws Throwable {
+        Path plugin = install("iceberg-kafka-connect");
+        machine.start(documented("../samples/postgres/README.md", "(connectors --install \\S+connector-postgres\\S+)"))
+                .awaitExit(0);
+        // The converter must find the login for the registry by itself.
+        command(0, "secure --data " + temp.resolve("data"));
+        login = " --command-config " + temp.resolve("data/security/client.properties");
+        options = " --schemas 127.0.0.1:0";
+        String converters = "key.converter=AvroConverter\nvalue.converter=AvroConverter";
+        try (var postgres = Postgres.start();
+                Connection database = postgres.connect();
+                Statement sql = database.createStatement()) {
+            sql.execute("""
+                    CREATE TABLE events (n int PRIMARY KEY, price numeric(30, 4) DEFAULT 12345678901234567890.1234,
+                        day date DEFAULT '2026-02-28', big bigint DEFAULT 9007199254740993, data bytea DEFAULT '\\x00ff',
+                        at timestamptz DEFAULT '2026-02-28T01:02:03.456789Z', note text DEFAULT 'none', free numeric DEFAULT 1.5)""");
+            start(
+                    machine.write("shop.properties", converters, """
+                    connector.class=io.debezium.connector.postgresql.PostgresConnector
+                    database.hostname=127.0.0.1
+                    database.user=splashdam
+                    database.dbname=postgres
+                    plugin.name=pgoutput
+                    topic.prefix=shop
+                    time.precision.mode=connect
+                    database.port=""" + postgres.port()),
+                    machine.write("lake.properties", converters, """
+                    connector.class=org.apache.iceberg.connect.IcebergSinkConnector
+                    topics=shop.public.events
+                    transforms=row
+                    transforms.row.type=org.apache.kafka.connect.transforms.ExtractField$Value
+                    transforms.row.field=after
+                    iceberg.tables=db.events
+                    iceberg.tables.auto-create-enabled=true
+                    iceberg.control.commit.interval-ms=1000
+                    iceberg.catalog.type=hadoop
+                    iceberg.catalog.warehouse=""" + temp.toUri()));
+
+            try (var iceberg = new PluginLibrary(plugin)) {
+                List<String> copied = copyThroughAKill(
+                        batch -> sql.execute(
+                                "INSERT INTO events (n, note) SELECT (e ->> 'n')::int, NULL FROM json_array_elements('"
+                                        + batch + "') e"),
+                        () -> numbers(rows(iceberg)));
+
+                assertThat(copied).doesNotHaveDuplicates();
+                for (Handle row : rows(iceberg)) {
+                    assertThat(row.call("getField", "price").value())
+                            .isEqualTo(new BigDecimal("12345678901234567890.1234"));
+                    assertThat(row.call("getField", "day").value()).isEqualTo(LocalDate.of(2026, 2, 28));
+                    assertThat(row.call("getField", "big").value()).isEqualTo(9007199254740993L);
+                    assertThat(row.call("getField", "data").value()).isEqualTo(ByteBuffer.wrap(new byte[] {0, -1}));
+                    assertThat(row.call("getField", "at").value()).isEqualTo("2026-02-28T01:02:03.456789Z");
+                    assertThat(row.call("getField", "note").value()).isNull();
+                }
+            }
+        }
+    }
+
+    private List<Handle> rows(PluginLibrary iceberg) throws Exception {
+        assertThat(temp.resolve("db/events/metadata/version-hint.text")).exists();
+        Handle tables = iceberg.type("org.apache.iceberg.hadoop.HadoopTables").call("new");
+        Handle scan = iceberg.type("org.apache.iceberg.data.IcebergGenerics")
+                .call("read", tables.call("load", temp + "/db/events").value())
+                .call("build");
+        List<Handle> rows = new ArrayList<>();
+        ((Iterable<?>) scan.value()).forEach(row -> rows.add(new Handle(row)));
+        return rows;
+    }
+
+    private static List<String> numbers(List<Handle> rows) throws Exception {
+        List<String> numbers = new ArrayList<>();
+        for (Handle row : rows) {
+            numbers.add(record(row.call("getField", "n").value()));
+        }
+        return numbers;
     }
 
     @Test
@@ -143,7 +217,7 @@ class RealPluginsIT {
         broker.kill();
         Files.write(metadata, intact);
         machine.environment.put("INTERVAL", "1000");
-        broker = machine.start(BROKER);
+        broker = machine.start(BROKER + options);
     }
 
     @Test
@@ -266,7 +340,7 @@ class RealPluginsIT {
     }
 
     private void start(Path... connectors) throws IOException {
-        broker = machine.start(BROKER);
+        broker = machine.start(BROKER + options);
         for (Path file : connectors) {
             command(0, "connectors --apply " + file + " --connect " + broker.field("connect") + login);
         }
@@ -281,7 +355,7 @@ class RealPluginsIT {
         });
         source.accept(nextBatch());
         broker.kill();
-        broker = machine.start(BROKER);
+        broker = machine.start(BROKER + options);
         source.accept(nextBatch());
         eventually(() -> assertThat(new HashSet<>(target.call())).isEqualTo(new HashSet<>(written)));
         assertThat(command(0, "connectors --list --connect " + broker.field("connect") + login))
