@@ -58,8 +58,7 @@ record Port(Broker broker, HttpGuard guard, HttpQuotas quotas, Routes routes, St
     private Access admit(Request request) {
         byte[] login = String.valueOf(request.headers().apply("Authorization")).getBytes(UTF_8);
         if (MessageDigest.isEqual(login, ("Bearer " + token).getBytes(UTF_8))) {
-            return new Access(
-                    broker.authorizer().unrestricted(new Caller(OWN_PROCESS, request.peer(), "HTTP")), true);
+            return new Access(broker.authorizer().unrestricted(new Caller(OWN_PROCESS, request.peer(), "HTTP")), true);
         }
         require(guard.checkSite(request.headers(), false));
         boolean isPrivate = request.isTls() || request.peer().isLoopbackAddress();

@@ -1,10 +1,10 @@
 package io.splashdam.schemas.client;
 
-import java.util.function.ToIntFunction;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /** A cache that is emptied when it is full. It holds no lock while it loads a value, because that may take long. */
 public final class BoundedCache<K, V> {

@@ -68,7 +68,11 @@ public final class RegistryClient implements Registry {
 
     @Override
     public ParsedSchema schema(int id) {
-        return schemas.get(id, any -> parse(SchemaVersion.of(send("GET", "/schemas/ids/" + id, null))), fetched -> 1 + fetched.chars / 2_000).schema;
+        return schemas.get(
+                        id,
+                        any -> parse(SchemaVersion.of(send("GET", "/schemas/ids/" + id, null))),
+                        fetched -> 1 + fetched.chars / 2_000)
+                .schema;
     }
 
     /** Returns a version of a subject by its number, also after a soft deletion, or the {@code latest} one. */
@@ -81,7 +85,8 @@ public final class RegistryClient implements Registry {
     private Fetched parse(SchemaVersion schema) {
         Map<String, String> texts = new LinkedHashMap<>();
         addReferences(schema, each -> version(each.subject(), String.valueOf(each.version())), new HashSet<>(), texts);
-        int chars = schema.text().length() + texts.values().stream().mapToInt(String::length).sum();
+        int chars = schema.text().length()
+                + texts.values().stream().mapToInt(String::length).sum();
         try {
             return new Fetched(schema.type().parse(schema.text(), texts), chars);
         } catch (InvalidSchemaException e) {

@@ -185,6 +185,10 @@ enum AvroFormat implements Format {
     /** @param model is used for this reader alone, because its cache of readers is neither bounded nor thread-safe */
     @SuppressWarnings("unchecked")
     private static Binding.Reader reader(GenericData model, Schema writer, Schema expected) {
+        if (writer.getType() == Schema.Type.BYTES && expected.getType() == Schema.Type.BYTES) {
+            // In Confluent's wire format, this value has no length.
+            return payload -> ByteBuffer.wrap(Utils.toArray(payload));
+        }
         DatumReader<Object> reader = model.createDatumReader(writer, expected);
         try {
             reader.read(null, DecoderFactory.get().binaryDecoder(new byte[0], null));

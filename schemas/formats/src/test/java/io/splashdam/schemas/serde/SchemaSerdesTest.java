@@ -1,5 +1,6 @@
 package io.splashdam.schemas.serde;
 
+import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -167,6 +168,18 @@ class SchemaSerdesTest {
                         convert(new First.Order(1, "x", Instant.EPOCH), before, of(format, WithoutDefault.Order.class)))
                 .isInstanceOf(SerializationException.class)
                 .hasMessageContaining("Order.customer");
+    }
+
+    @Test
+    void plainBytesHaveNoLength() {
+        var serde = new AvroSerde<Object>();
+        serde.configure(Map.of("schema.registry.url", "mock://"), false);
+        ByteBuffer value = ByteBuffer.wrap(new byte[] {2, 7});
+
+        byte[] bytes = serde.serialize("t", new AvroValue(Schema.create(Schema.Type.BYTES), value));
+
+        assertThat(bytes).hasSize(7);
+        assertThat(serde.deserialize("t", bytes)).isEqualTo(value);
     }
 
     @Test
