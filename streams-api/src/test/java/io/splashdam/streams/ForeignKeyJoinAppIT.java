@@ -18,19 +18,25 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TableJoined;
 import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.state.KeyValueIterator;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A foreign-key join of tables with different partition counts ends, after any changes and a restart, where SQL would. */
 class ForeignKeyJoinAppIT {
@@ -144,6 +150,46 @@ class ForeignKeyJoinAppIT {
                     });
                 }
             }
+        }
+    }
+
+    /** A row that appears and disappears within one commit must not hide the response to its earlier deletion. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rowsThatComeAndGoLeaveNoResult(boolean isLeft) throws InterruptedException {
+        StreamsConfig config = StreamsConfig.of("fk-app")
+                .with("state.dir", temp.resolve("state"))
+                .with("commit.interval.ms", 5)
+                .with("default.timestamp.extractor", Slow.class)
+                .with("exchange", "packed");
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            LocalClient client = splashdam.client();
+            List.of("orders", "customers", "out").forEach(topic -> client.createTopicIfAbsent(topic, 2, Map.of()));
+            put(client, "customers", "c", "v");
+            for (int i = 0; i < 4_000; i++) {
+                put(client, "orders", "o" + (i / 20 + 20), "c");
+                put(client, "orders", "o" + (i / 20 + random.nextInt(20)), i % 2 == 0 ? "c" : null);
+                if (i % 20 == 19) {
+                    put(client, "orders", "o" + i / 20, null);
+                }
+            }
+            IntStream.range(200, 220).forEach(key -> put(client, "orders", "o" + key, null));
+
+            try (KafkaStreams app = new KafkaStreams(topology(isLeft), config, Embedded.on(splashdam))) {
+                app.start();
+                assertThat(app.awaitCaughtUp(Duration.ofMinutes(2))).isTrue();
+            }
+
+            assertThat(written(client)).isEmpty();
+        }
+    }
+
+    /** Spreads the input over many commits. */
+    public static final class Slow implements TimestampExtractor {
+        @Override
+        public long extract(ConsumerRecord<Object, Object> record, long previous) {
+            LockSupport.parkNanos(50_000);
+            return record.offset();
         }
     }
 }

@@ -14,6 +14,7 @@ import io.splashdam.streams.engine.operator.foreignkey.SubscriptionSender;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -81,6 +82,11 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
         Named named = how.named();
         right.origin().sendOldValues(true);
         left.origin().sendOldValues(true);
+        if (!Profile.isKafkaStreams()) {
+            // A cached row makes responses look outdated. If it is deleted before the commit, no newer response
+            // follows.
+            left.origin().sendEachChange();
+        }
         String asking = graph.name(named, "-subscription-registration", REGISTRATION) + "-topic";
         String send = graph.name(named, "-subscription-registration-processor", REGISTRATION);
         String askingSink = graph.name(named, "-subscription-registration-sink", SINK);
