@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Represents a table, which holds the latest value of each key. A null value deletes its key. By default, a table with
- * a store forwards only the last change of each key per commit.
+ * a store forwards only the last change of each key per commit, unless a later operator such as {@code toStream().map(…)} can observe each change.
  *
  * <p>Not thread-safe. Each call adds nodes to the topology; no record is processed until the application runs.
  */

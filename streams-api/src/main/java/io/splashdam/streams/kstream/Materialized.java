@@ -190,7 +190,7 @@ public class Materialized<K, V, S extends StateStore> {
         return this;
     }
 
-    /** Forwards only the last update of each key per commit. This is the default. */
+    /** Forwards only the last update of each key per commit, unless a later operator can observe each update. This is the default. */
     public Materialized<K, V, S> withCachingEnabled() {
         cachingEnabled = true;
         return this;

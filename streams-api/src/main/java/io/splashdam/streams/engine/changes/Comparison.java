@@ -106,7 +106,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 && store.inputs().stream().anyMatch(stored.isProcessed())) {
             String problem =
                     "has used topic " + before.get(StoreDefinition.INPUTS) + " as its changelog, and would lose"
-                            + " its rows. Set topology.optimization to all or reuse.ktable.source.topics again";
+                            + " its rows. Set topology.optimization to all or reuse.ktable.source.topics again. A table with"
+                            + " versions or a time to live always has its own changelog, and requires splashdam reset";
             return change(store, StateChange.Outcome.CHANGED, problem, "");
         }
         if (!isSame && stored.hasData(storedName)) {

@@ -105,8 +105,8 @@ public final class StoreExpiry {
         while (expiry.hasExpired() && !(expiry.isIndexing() && store.isFull())) {
             if (expiry.cacheBytes() > maxBytes) {
                 String problem = "more than " + MAX_AT_ONCE_BYTES + " bytes of store " + store.name()
-                        + " reach their time to live at once, and a later operator needs the deletions in order."
-                        + " The limit is an eighth of the heap, and at most 1 GB. Increase -Xmx, or set processing.order=arrival";
+                        + " are due for the check of their time to live at once, and a later operator needs the deletions in order."
+                        + " The limit is an eighth of the heap, and at most 1 GB. Increase -Xmx and the broker's uncommitted.max.bytes, or set processing.order=arrival";
                 throw new OperatorFailure(name, null, new IllegalStateException(problem));
             }
             forEachExpired(delete);

@@ -69,7 +69,7 @@ public final class TableTableJoin implements Operator {
         this.isLeft = isLeft;
         this.isOldValueSent = isOldValueSent;
         boolean mayBeCached = context.isCaching() && !context.commitsEachRecord() && !context.areResultsObserved();
-        this.isOtherAhead = (mayBeCached || areRelated) && !Profile.isKafkaStreams();
+        this.isOtherAhead = (mayBeCached || areRelated) && (!Profile.isKafkaStreams() || context.isOrderOfTime());
     }
 
     /**
