@@ -20,6 +20,7 @@ import io.splashdam.schemas.serde.SchemaSerdes;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.Topology;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -46,6 +47,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.serialization.Serde;
@@ -340,6 +342,52 @@ class SchemaTopologiesIT {
     }
 
     @Test
+    void theKeysOfDelayedRecordsMayChangeTheirSchema() throws Exception {
+        try (var writer = TopicWriter.of(splashdam, "names", SchemaSerdes.avro(V1.Total.class), TEXT)) {
+            writer.write(new V1.Total(1), "held", 0);
+        }
+        BiFunction<Serde<?>, Duration, StreamsBuilder> delayed = (keys, delay) -> {
+            StreamsBuilder builder = new StreamsBuilder();
+            builder.stream("names", Consumed.with(keys, TEXT)).delay(delay).to("totals");
+            return builder;
+        };
+
+        run(delayed.apply(SchemaSerdes.avro(V1.Total.class), Duration.ofHours(1)), Map.of());
+        run(delayed.apply(SchemaSerdes.avro(V2.Total.class), Duration.ofHours(1)), Map.of());
+        run(delayed.apply(SchemaSerdes.avro(), Duration.ofMillis(1)), Map.of("application.id", "generic"));
+
+        assertThat(subjects())
+                .filteredOn(subject -> subject.startsWith("shop-Total"))
+                .hasSize(2);
+    }
+
+    /** The application for the command line. */
+    public static final class Totals {
+        public static Topology topology() {
+            return first().build();
+        }
+    }
+
+    @Test
+    void aPlanBeforeTheFirstRunHasARegistry() {
+        CommandRun plan = CommandRun.of(
+                "run",
+                "--app",
+                Totals.class.getName(),
+                "--classpath",
+                state.toString(),
+                "--embedded",
+                state.resolve("new").toString(),
+                "--schemas",
+                "127.0.0.1:0",
+                "--set",
+                "topic.orders.partitions=1",
+                "--plan");
+
+        assertThat(plan.out()).as(plan.err()).contains("store totals");
+    }
+
+    @Test
     void stateMovesOnlyToARegistryWithItsIds() throws Exception {
         order("ada", 1);
         run(first(), Map.of());
@@ -349,7 +397,7 @@ class SchemaTopologiesIT {
             for (Class<?> type : List.of(Long.class, Double.class, Boolean.class)) {
                 try (var serde = (SchemaSerde<?>) SchemaSerdes.avro(type)) {
                     var settings = Map.of("schema.registry.url", other.schemaRegistryUrl());
-                    ((SchemaSerde<?>) serde.forApplication(settings, false, true, null)).register();
+                    ((SchemaSerde<?>) serde.forApplication(settings, false, true, false, null)).register();
                 }
             }
             assertThatThrownBy(() -> run(first(), Map.of("schema.registry.url", other.schemaRegistryUrl())))
@@ -395,7 +443,7 @@ class SchemaTopologiesIT {
             Map<String, ?> settings, FileDescriptorProto.Builder file, FileDescriptor... imports) {
         var total = linked(file, imports).findMessageTypeByName("Total");
         return ((SchemaSerde<DynamicMessage>) SchemaSerdes.protobuf(total))
-                .forApplication(settings, false, true, () -> false)
+                .forApplication(settings, false, true, false, () -> false)
                 .serializer()
                 .serialize("changelog", DynamicMessage.getDefaultInstance(total));
     }

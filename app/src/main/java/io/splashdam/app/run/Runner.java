@@ -162,7 +162,8 @@ final class Runner {
                 "console.listener", planReport == null ? definition.settings().console() : "off");
         // A plan creates no directory.
         if (planReport != null && !Files.exists(data)) {
-            return Splashdam.inMemory();
+            return Splashdam.inMemory(
+                    settings.containsKey("schemas.listener") ? Map.of("schemas.listener", "127.0.0.1:0") : Map.of());
         }
         if (!settings.containsKey("listeners")) {
             return Splashdam.open(data, settings);

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -51,7 +52,7 @@ final class Replica {
     private volatile long position;
 
     /** The value of the record that this node is writing. Replay sets it to null when it applies that record. */
-    private volatile byte @Nullable [] proposal;
+    private final AtomicReference<byte @Nullable []> proposal = new AtomicReference<>();
 
     private interface Attempt<T> {
         T run() throws IOException;
@@ -93,9 +94,9 @@ final class Replica {
                 current.admit(change, owner);
                 requireTime(deadlineNs, "too many changes are waiting");
                 byte[] value = Json.bytes(new Change.Entry(current.revision(), owner.id(), change));
-                proposal = value;
+                proposal.set(value);
                 readUpTo(repeat(deadlineNs, () -> log.append(batchOf(value))) + 1, deadlineNs);
-                if (proposal == null) {
+                if (proposal.get() == null) {
                     return decision;
                 }
             }
@@ -183,8 +184,8 @@ final class Replica {
                             .with("offset", record.offset())
                             .with("remedy", "import the missing schemas with their ids, for example from a backup"));
         }
-        if (next.replay(entry) && Arrays.equals(value, proposal)) {
-            proposal = null;
+        if (next.replay(entry)) {
+            proposal.updateAndGet(own -> Arrays.equals(value, own) ? null : own);
         }
     }
 

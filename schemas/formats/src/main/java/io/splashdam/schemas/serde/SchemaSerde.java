@@ -39,6 +39,7 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
     private volatile @Nullable Session session;
     private volatile boolean isKey;
     private volatile boolean isOfApplication;
+    private volatile boolean readsOwnIdOnly;
 
     SchemaSerde(Format format, @Nullable Binding fixed) {
         this.format = format;
@@ -109,7 +110,7 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
         if (binding == null) {
             return format.genericReader(writer);
         }
-        if (known.isKeyOfState() && !binding.schema().parse().identity().equals(writer.identity())) {
+        if (readsOwnIdOnly && id != known.id(null, binding)) {
             throw new SerializationException("it is not the schema of " + binding.name() + " in this application. The"
                     + " id is part of a key and selects its partition, so equal keys may be in different tasks. Read "
                     + topic
@@ -136,10 +137,15 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
      * #configure} have priority if they name a registry, except in tests.
      *
      * @param isInternal true if the copy writes only stores and internal topics
+     * @param readsOwnIdOnly true if the copy refuses all ids but the one that it writes
      * @param isClosing ends the retries; null if a failure could make the application skip a record
      */
     public Serde<T> forApplication(
-            Map<String, ?> ofApplication, boolean isKey, boolean isInternal, @Nullable BooleanSupplier isClosing) {
+            Map<String, ?> ofApplication,
+            boolean isKey,
+            boolean isInternal,
+            boolean readsOwnIdOnly,
+            @Nullable BooleanSupplier isClosing) {
         if (isOfApplication) {
             return this;
         }
@@ -155,6 +161,7 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
         var copy = new SchemaSerde<T>(format, fixed);
         copy.session = new Session(all, isKey, isInternal, isClosing);
         copy.isOfApplication = true;
+        copy.readsOwnIdOnly = readsOwnIdOnly;
         return copy;
     }
 

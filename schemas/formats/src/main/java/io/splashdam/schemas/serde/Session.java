@@ -99,10 +99,6 @@ final class Session {
         return String.valueOf(settings.get(RegistryClient.URL)).startsWith("mock://");
     }
 
-    boolean isKeyOfState() {
-        return isKey && owner != null;
-    }
-
     private String side() {
         return isKey ? "key" : "value";
     }

@@ -1,6 +1,5 @@
 package io.splashdam.schemas.serde;
 
-import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import io.splashdam.schemas.format.ParsedSchema;
 import io.splashdam.schemas.format.ProtobufSchema;
 import io.splashdam.schemas.format.SchemaType;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;

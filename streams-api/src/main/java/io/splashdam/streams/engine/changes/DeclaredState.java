@@ -204,15 +204,18 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 unordered,
                 part.id(),
                 meaning.topicsOfTask().toList(),
-                schemas(topology.storeSerdes(spec.name()), settings.serdes()));
+                schemas(
+                        topology.storeSerdes(spec.name()),
+                        part.storesByKey().contains(spec.name()),
+                        settings.serdes()));
     }
 
-    private static List<StoreSchemas> schemas(StoreSerdes serdes, DefaultSerdes defaults) {
+    private static List<StoreSchemas> schemas(StoreSerdes serdes, boolean isByKey, DefaultSerdes defaults) {
         Serde<?> keys = serdes.key() != null ? serdes.key() : defaults.key();
         Serde<?> values = serdes.value() != null ? serdes.value() : defaults.value();
         return Stream.concat(
-                        StoreSchemas.of(StoreDefinition.KEYS, keys, defaults.registry()),
-                        StoreSchemas.of(StoreDefinition.VALUES, values, defaults.registry()))
+                        StoreSchemas.of(StoreDefinition.KEYS, isByKey, keys, defaults.registry()),
+                        StoreSchemas.of(StoreDefinition.VALUES, false, values, defaults.registry()))
                 .toList();
     }
 

@@ -22,23 +22,20 @@ import org.jspecify.annotations.Nullable;
  * The definition also lists the ids that the registry has given to the schemas, because the entries contain these ids.
  *
  * @param side {@link StoreDefinition#KEYS} or {@link StoreDefinition#VALUES}
+ * @param isOfKeys true if the store finds its entries by these bytes, which is not so for the keys of delayed records
  */
-record StoreSchemas(String side, RegistrySerde serde) {
+record StoreSchemas(String side, boolean isOfKeys, RegistrySerde serde) {
     private static final String TEXT = "schema";
     private static final String SCHEMAS = ".schemas";
     private static final String REGISTRATIONS = ".registrations";
 
     /** Returns nothing if the serde has no fixed schema. */
-    static Stream<StoreSchemas> of(String side, @Nullable Serde<?> serde, RegistryBinding registry) {
+    static Stream<StoreSchemas> of(String side, boolean isOfKeys, @Nullable Serde<?> serde, RegistryBinding registry) {
         Role role = side.equals(StoreDefinition.KEYS) ? Role.KEY : Role.VALUE;
         RegistrySerde found = serde == null ? null : RegistrySerde.of(registry.bind(serde, role));
         return found == null || found.storedSchema().isEmpty()
                 ? Stream.empty()
-                : Stream.of(new StoreSchemas(side, found));
-    }
-
-    boolean isOfKeys() {
-        return side.equals(StoreDefinition.KEYS);
+                : Stream.of(new StoreSchemas(side, isOfKeys, found));
     }
 
     /** Returns the key of the entry with the present schema. */

@@ -32,9 +32,11 @@ public final class RegistryBinding {
 
     private volatile boolean isClosed;
 
-    /** Says what a serde converts. Only outputs have the subjects of their topics. A {@link #KEY} must have the schema of its serde. */
+    /** Says what a serde converts. Only outputs have the subjects of their topics. */
     public enum Role {
         KEY,
+        /** An input key that reaches a store in its task. The id of its schema has selected that task, so it must be the store's id. */
+        PLACED_KEY,
         VALUE,
         OUTPUT_KEY,
         OUTPUT_VALUE
@@ -118,9 +120,12 @@ public final class RegistryBinding {
     }
 
     private synchronized Serde<?> copy(RegistrySerde original, Role role) {
-        boolean isKey = role == Role.KEY || role == Role.OUTPUT_KEY;
-        boolean isInternal = role == Role.KEY || role == Role.VALUE;
+        boolean isKey = role != Role.VALUE && role != Role.OUTPUT_VALUE;
+        boolean isInternal = role != Role.OUTPUT_KEY && role != Role.OUTPUT_VALUE;
         return copies.computeIfAbsent(original.serde(), any -> new EnumMap<>(Role.class))
-                .computeIfAbsent(role, any -> original.forApplication(settings, isKey, isInternal, isClosing));
+                .computeIfAbsent(
+                        role,
+                        any -> original.forApplication(
+                                settings, isKey, isInternal, role == Role.PLACED_KEY, isClosing));
     }
 }

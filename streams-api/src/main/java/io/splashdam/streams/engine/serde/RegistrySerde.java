@@ -56,8 +56,13 @@ public record RegistrySerde(Object serde) {
     }
 
     Serde<?> forApplication(
-            Map<String, ?> settings, boolean isKey, boolean isInternal, @Nullable BooleanSupplier isClosing) {
-        return (Serde<?>) Objects.requireNonNull(call("forApplication", settings, isKey, isInternal, isClosing));
+            Map<String, ?> settings,
+            boolean isKey,
+            boolean isInternal,
+            boolean readsOwnIdOnly,
+            @Nullable BooleanSupplier isClosing) {
+        return (Serde<?>)
+                Objects.requireNonNull(call("forApplication", settings, isKey, isInternal, readsOwnIdOnly, isClosing));
     }
 
     /** Returns the JSON for bytes of a codec in which {@link #of(Codec)} has found this serde. */

@@ -51,6 +51,11 @@ public record DefaultSerdes(
         return registry.bind(present("value", node, chosen, value), Role.VALUE);
     }
 
+    /** Returns the key serde of a source whose records reach a store in the same task. */
+    Serde<?> placedKey(String node, @Nullable Serde<?> chosen) {
+        return registry.bind(present("key", node, chosen, key), Role.PLACED_KEY);
+    }
+
     /** Returns the key serde of an output topic, for which a default precedes an {@link InheritedSerde}. */
     Serde<?> outputKey(String node, @Nullable Serde<?> chosen) {
         return registry.bind(

@@ -40,7 +40,9 @@ public final class RequiredSerdes {
                 RegistrySerde keys = RegistrySerde.of(serdes.key(
                         "store " + topology.storeLabel(store.name()),
                         topology.storeSerdes(store.name()).key()));
-                if (keys != null && keys.storedSchema().isEmpty()) {
+                if (keys != null
+                        && keys.storedSchema().isEmpty()
+                        && part.storesByKey().contains(store.name())) {
                     throw new TopologyException(
                             "store " + topology.storeLabel(store.name()) + " has keys without a fixed"
                                     + " schema, so a new schema of their producer would hide its entries; pass a class or a schema to SchemaSerdes");

@@ -301,11 +301,9 @@ public final class TaskBuilder {
     }
 
     private TaskInput source(SourceNode source, String topic) {
-        // The id of a key's schema selects its task, so the serde for stores accepts no other schema than its own.
-        boolean acceptsAnySchema = !topology.isRepartition(topic)
-                && (!part.reachesStoreByKey(source) || topology.globals().contains(part));
-        Serde<?> keySerde = acceptsAnySchema
-                ? environment.serdes().outputKey(RequiredSerdes.user(topology, source.name()), source.keySerde())
+        Serde<?> keySerde = part.reachesStoreByKey(source)
+                        && !topology.globals().contains(part)
+                ? environment.serdes().placedKey(RequiredSerdes.user(topology, source.name()), source.keySerde())
                 : source.keySerde();
         RecordFormat format = format(source.name(), topic, keySerde, source.valueSerde());
         List<TaskInput.Processor> processors = new ArrayList<>();
