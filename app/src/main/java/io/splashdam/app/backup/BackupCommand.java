@@ -1,5 +1,6 @@
 package io.splashdam.app.backup;
 
+import io.splashdam.app.stopped.DataFormat;
 import io.splashdam.broker.backup.Backup;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
@@ -49,6 +50,7 @@ public final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Path from = data.directory();
+        DataFormat.check(from);
         Duration limit = Duration.ofMillis(timeout.ms());
         var report = new CopyReport(terminal);
         return report.run(() -> Backup.take(from, target, limit, report), "backed up", from, target, output);

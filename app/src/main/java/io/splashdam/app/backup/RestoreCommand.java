@@ -1,5 +1,6 @@
 package io.splashdam.app.backup;
 
+import io.splashdam.app.stopped.DataFormat;
 import io.splashdam.broker.backup.Restore;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
@@ -41,6 +42,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        DataFormat.check(backup);
         Path to = data.directory();
         var report = new CopyReport(terminal);
         return report.run(() -> Restore.run(backup, to, report), "restored", backup, to, output);

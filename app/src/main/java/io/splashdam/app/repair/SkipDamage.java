@@ -1,5 +1,6 @@
 package io.splashdam.app.repair;
 
+import io.splashdam.app.stopped.DataFormat;
 import io.splashdam.broker.log.SkipRequest;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.DirectoryInUseException;
@@ -21,6 +22,7 @@ import java.util.Map;
 /** Shows the damage in a data directory, and permits the next start to skip it. */
 record SkipDamage(Terminal terminal, boolean isJson, boolean execute) {
     ExitCode run(Path data, List<String> topics) throws IOException {
+        DataFormat.check(data);
         if (!Files.isDirectory(data.resolve(LogFiles.LOGS))) {
             throw CommandFailure.notFound("--data " + data + " is not a data directory", "check the path");
         }

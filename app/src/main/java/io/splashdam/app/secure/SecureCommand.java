@@ -1,5 +1,6 @@
 package io.splashdam.app.secure;
 
+import io.splashdam.app.stopped.DataFormat;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.config.IpLiteral;
 import io.splashdam.broker.failure.FailureText;
@@ -92,6 +93,7 @@ public final class SecureCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        DataFormat.check(data);
         SecurityFiles files = SecurityFiles.of(data);
         validate(files);
         try {

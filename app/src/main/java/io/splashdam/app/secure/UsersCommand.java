@@ -1,5 +1,6 @@
 package io.splashdam.app.secure;
 
+import io.splashdam.app.stopped.DataFormat;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
@@ -139,6 +140,7 @@ public final class UsersCommand implements Callable<Integer> {
     }
 
     private void setAtNextStart(String user, Path directory) throws IOException {
+        DataFormat.check(directory);
         String password = password();
         save(user, password);
         SecurityFiles.of(directory).addUser(user, password);

@@ -1,6 +1,8 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.failure.FormatVersion;
+import io.splashdam.broker.log.directory.DirectoryFormat;
 import io.splashdam.kraft.storage.Fields;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +44,7 @@ public record NodeIdentity(
 
     Fields toFields() {
         return new Fields()
+                .with(DirectoryFormat.KEY, FormatVersion.DATA_DIRECTORY.current())
                 .with("node.id", nodeId)
                 .with("directory.id", directoryId)
                 .with("cluster.id", clusterId)

@@ -2,6 +2,7 @@ package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.log.directory.DirectoryFormat;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
@@ -59,11 +60,12 @@ public final class QuorumDirectory implements AutoCloseable {
     private volatile NodeIdentity identity;
     private @Nullable AutoCloseable lock;
 
-    /** Creates the object without touching the disk. {@link #load} must be called next. */
+    /** Fails if the directory has a newer format, and changes nothing. {@link #load} must be called next. */
     public QuorumDirectory(Disk disk, int nodeId) throws IOException {
         if (disk.root() == null) {
             throw new DirectoryUnusableException("a node of a cluster cannot run in memory: give it a data directory");
         }
+        DirectoryFormat.check(disk);
         this.disk = disk;
         metadata = new MetadataFiles(disk);
         identity = NodeIdentity.empty(nodeId);

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -83,6 +84,33 @@ class QuorumDirectoryTest {
         Files.writeString(file, sound.substring(0, sound.indexOf("founder")));
         disk.delete("quorum/node.properties.copy");
         assertThatThrownBy(() -> load(1)).hasMessageContaining("empty the whole directory");
+    }
+
+    @Test
+    void newerFormatIsNotRepairedAlthoughItsChecksumIsUnknown() throws Exception {
+        for (String path :
+                List.of(QuorumDirectory.IDENTITY, QuorumDirectory.IDENTITY + ".copy", "splashdam.properties")) {
+            Path file = Files.writeString(root.resolve(path), "format.version=3\nsha=1\n");
+
+            assertThatThrownBy(() -> load(1))
+                    .hasMessageContainingAll("format version 3", "reads up to 2", "use the newer version");
+
+            assertThat(file).hasContent("format.version=3\nsha=1\n");
+            Files.delete(file);
+            assertThat(load(1)).isEqualTo(MEMBER);
+        }
+    }
+
+    @Test
+    void damagedVersionIsRepaired() throws Exception {
+        Path file = root.resolve(QuorumDirectory.IDENTITY);
+        String sound = Files.readString(file);
+        assertThat(sound).contains("format.version=2");
+        Files.writeString(file, sound.replace("format.version=2", "format.version=3"));
+
+        assertThat(load(1)).isEqualTo(MEMBER);
+
+        assertThat(file).hasContent(sound);
     }
 
     @Test

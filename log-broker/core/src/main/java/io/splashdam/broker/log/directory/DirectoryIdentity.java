@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.directory;
 
+import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionMetadata;
 import io.splashdam.broker.log.disk.CorruptLogException;
@@ -29,8 +30,7 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
 
     private static final Logger log = LoggerFactory.getLogger(DirectoryIdentity.class);
 
-    /** Format 1 was never released. Its single nodes hashed group ids differently from Kafka (ADR 24). */
-    private static final int FORMAT = 2;
+    private static final int FORMAT = FormatVersion.DATA_DIRECTORY.current();
 
     /** A file that Apache Kafka writes to each of its data directories. */
     private static final String OF_KAFKA = "meta.properties";
@@ -99,12 +99,8 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
     private static DirectoryIdentity read(Disk disk, String text, LogDirectoryConfig config) throws IOException {
         Properties properties = new Properties();
         properties.load(new StringReader(text));
-        int format = (int) number(properties, "format.version");
-        if (format > FORMAT) {
-            throw new DirectoryUnusableException(
-                    "data=" + disk + " has format.version=" + format + ", and this version of Splashdam reads up to "
-                            + FORMAT + ": use the newer version that wrote it, or another directory");
-        }
+        long format = number(properties, DirectoryFormat.KEY);
+        DirectoryFormat.check(disk, String.valueOf(format));
         // The key marks a directory whose conversion from format 1 was interrupted.
         if (format < FORMAT || properties.containsKey("misplaced.keys")) {
             throw new DirectoryUnusableException("data=" + disk + " has data of format.version=1, which no release"

@@ -146,6 +146,7 @@ public final class LogDirectory implements AutoCloseable {
             DurabilitySteps durabilitySteps)
             throws IOException {
         DirectoryIdentity.rejectKafkaDirectory(disk);
+        DirectoryFormat.check(disk);
         AutoCloseable lock = lock(disk);
         try {
             DirectoryIdentity identity = DirectoryIdentity.of(disk, config, random);

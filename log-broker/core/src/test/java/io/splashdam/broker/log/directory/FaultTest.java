@@ -122,7 +122,7 @@ class FaultTest {
         Files.writeString(identity, Files.readString(identity).replace("format.version=2", "format.version=9"));
         assertThatThrownBy(() -> new LogFixture(new FileDisk(root), LogFixture.FSYNC))
                 .isInstanceOf(DirectoryUnusableException.class)
-                .hasMessageContaining("format.version=9");
+                .hasMessageContaining("format version 9");
     }
 
     @Test

@@ -1,0 +1,25 @@
+package io.splashdam.app.stopped;
+
+import io.splashdam.broker.log.directory.DirectoryFormat;
+import io.splashdam.broker.log.disk.DirectoryUnusableException;
+import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Checks the format of a data directory for the commands that use its files without a broker. */
+public final class DataFormat {
+    private DataFormat() {}
+
+    /** Fails if a newer release has written the directory. The directory need not exist. */
+    public static void check(Path data) {
+        try (FileDisk disk = new FileDisk(data)) {
+            DirectoryFormat.check(disk);
+        } catch (DirectoryUnusableException e) {
+            throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), "");
+        } catch (IOException e) {
+            throw CommandFailure.unreadable(data, e, "check the permissions of its files");
+        }
+    }
+}

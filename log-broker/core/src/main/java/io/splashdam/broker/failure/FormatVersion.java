@@ -1,0 +1,45 @@
+package io.splashdam.broker.failure;
+
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The version of each container of stored data. docs/formats.md lists what each version covers, and when it is raised. */
+public enum FormatVersion {
+    /** Format 1 was never released. Its single nodes hashed group ids differently from Kafka (ADR 24). */
+    DATA_DIRECTORY(2, "or another directory"),
+    STATE_DIRECTORY(1, "or another state.dir"),
+    /** Covers the internal topics and the offsets of an application or pipeline, and the positions of its connectors. */
+    APPLICATION(1, "or another id for the application or pipeline"),
+    HANDLED_DEAD_LETTERS(1, "for example in the console of an updated node");
+
+    /** The key of the entry that holds the version, in containers that consist of entries. */
+    public static final String KEY = "@format";
+
+    private final int current;
+    private final String otherRemedy;
+
+    FormatVersion(int current, String otherRemedy) {
+        this.current = current;
+        this.otherRemedy = otherRemedy;
+    }
+
+    /** Returns the version that this release writes. */
+    public int current() {
+        return current;
+    }
+
+    /**
+     * Fails unless this release can read a container.
+     *
+     * @param container the subject of the message
+     * @param found the stored version, or null if the container has none, which means its first version
+     * @param failure creates the exception from its message
+     */
+    public <E extends Exception> void check(String container, @Nullable String found, Function<String, E> failure)
+            throws E {
+        if (found != null && !(found.matches("[0-9]{1,9}") && Integer.parseInt(found) <= current)) {
+            throw failure.apply(container + " has format version " + found + ", but this version of Splashdam reads up"
+                    + " to " + current + ": use the newer version that wrote it, " + otherRemedy);
+        }
+    }
+}
