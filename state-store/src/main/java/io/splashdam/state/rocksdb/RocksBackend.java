@@ -35,10 +35,6 @@ import org.rocksdb.WriteBatch;
  * {@link #flush}. A lock prevents that a flush runs at the same time as {@link #close}.
  */
 public final class RocksBackend implements StateBackend {
-    /** The version of the format of {@code __meta} and of the stores' column families. */
-    static final byte FORMAT_VERSION = 1;
-
-    private static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.UTF_8);
     private static final String POSITION_PREFIX = "position/";
     private static final String FORMAT_PREFIX = "form/";
 
@@ -104,7 +100,7 @@ public final class RocksBackend implements StateBackend {
      * restored.
      *
      * @param formats the expected format of each store
-     * @throws DamagedStateException if the files are damaged, or were written by a newer version
+     * @throws DamagedStateException if the files are damaged
      * @throws StateException if the directory cannot be used, or if it contains another kind of store with the same
      *     name
      */
@@ -157,7 +153,6 @@ public final class RocksBackend implements StateBackend {
             throws RocksDBException {
         try {
             RocksBackend backend = new RocksBackend(directory, specs, options, database, families);
-            backend.checkFormat();
             backend.checkStoreFormats(formats);
             return backend;
         } catch (RocksDBException | RuntimeException e) {
@@ -165,16 +160,6 @@ public final class RocksBackend implements StateBackend {
             // Otherwise the directory would remain locked.
             database.close();
             throw e;
-        }
-    }
-
-    private void checkFormat() throws RocksDBException {
-        byte[] format = database.get(meta, FORMAT_KEY);
-        if (format == null) {
-            database.put(meta, options.write, FORMAT_KEY, new byte[] {FORMAT_VERSION});
-        } else if (format.length != 1 || format[0] > FORMAT_VERSION) {
-            throw new DamagedStateException("The stores in " + directory + " have format " + Arrays.toString(format)
-                    + ", newer than this version's " + FORMAT_VERSION);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.streams.engine.stores.own.FileTrees;
 import io.splashdam.streams.processor.TaskId;
 import java.io.IOException;
@@ -48,7 +49,7 @@ public final class StateDirectory implements AutoCloseable {
     /**
      * Creates and locks the directory of an application.
      *
-     * @throws StartFailure if another instance has locked the directory, or it is not writable
+     * @throws StartFailure if another instance has locked the directory, or it is not writable or has a newer format
      */
     public static StateDirectory open(Path root, String applicationId) {
         Path directory = root.resolve(applicationId);
@@ -65,9 +66,30 @@ public final class StateDirectory implements AutoCloseable {
                                 + "; stop it, or give this one a state.dir of its own, or another"
                                 + " application.id if it has exchange=local");
             }
+            try {
+                checkFormat(directory);
+            } catch (IOException | StartFailure e) {
+                channel.close();
+                throw e;
+            }
             return new StateDirectory(directory, channel, lock);
         } catch (IOException e) {
             throw unusable(directory, e);
+        }
+    }
+
+    /** Without this check, the stores of a newer release would count as damaged or outdated, and be deleted. */
+    private static void checkFormat(Path directory) throws IOException {
+        Path file = directory.resolve("format");
+        // A crash during the first start can leave the file empty.
+        String found = Files.exists(file) ? Files.readString(file).trim() : "";
+        if (found.isEmpty()) {
+            Files.writeString(file, FormatVersion.STATE_DIRECTORY.current() + "\n");
+        } else {
+            FormatVersion.STATE_DIRECTORY.check(
+                    "The state directory " + directory,
+                    found,
+                    message -> new StartFailure(StartFailure.Kind.UNUSABLE_STATE_DIRECTORY, message));
         }
     }
 
