@@ -281,6 +281,28 @@ class DeadLettersIT {
     }
 
     @Test
+    void anApplicationOfANewerFormatGetsNoLettersAndShowsNoStores() throws Exception {
+        produce(1);
+        runTwoSteps(0);
+        awaitLetters(1);
+        CommandRun.withInput(
+                "@format=2\n",
+                "produce",
+                "--bootstrap",
+                bootstrap,
+                "--topic",
+                "shop-store-definitions",
+                "--key-separator",
+                "=");
+
+        assertThat(letters("--replay", "dead", "--execute").err()).contains("format version 2");
+        assertThat(CommandRun.of("stores", "--application-id", "shop", "--bootstrap", bootstrap)
+                        .err())
+                .contains("format version 2");
+        awaitLetters(1);
+    }
+
+    @Test
     void aLetterKeepsItsTimeInATopicWithLogAppendTime() throws InterruptedException {
         broker.client().deleteTopic("dead");
         broker.client().createTopic("dead", 1, Map.of("message.timestamp.type", "LogAppendTime"));

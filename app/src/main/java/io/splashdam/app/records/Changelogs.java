@@ -1,5 +1,6 @@
 package io.splashdam.app.records;
 
+import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
@@ -59,8 +60,13 @@ final class Changelogs implements AutoCloseable {
         if (topics.contains(StoreDefinitions.topic(applicationId))) {
             var latest = new LatestRecords(false);
             read(StoreDefinitions.topic(applicationId), null, latest);
-            latest.sorted()
-                    .forEach(record -> stores.put(text(record.key()), StoreDefinition.parse(text(record.value()))));
+            Map<String, String> values = new TreeMap<>();
+            latest.sorted().forEach(record -> values.put(text(record.key()), text(record.value())));
+            FormatVersion.APPLICATION.check(
+                    "topic " + StoreDefinitions.topic(applicationId),
+                    values.remove(FormatVersion.KEY),
+                    message -> new CommandFailure(ExitCode.FAILED, message, ""));
+            values.forEach((store, definition) -> stores.put(store, StoreDefinition.parse(definition)));
             stores.remove(StoreDefinitions.EXCHANGE);
             stores.remove(StoreDefinitions.OUTLINE);
             stores.keySet().removeIf(key -> key.startsWith(StoreDefinitions.SCHEMA));

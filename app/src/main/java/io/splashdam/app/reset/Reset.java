@@ -126,7 +126,7 @@ final class Reset {
             if (plan.changesAnything()) {
                 cluster.mark(marked, plan.journal().asPending());
                 change(plan, locked);
-                cluster.mark(marked, "done " + Instant.now());
+                cluster.mark(marked, ResetMarker.DONE + Instant.now());
             }
             return plan;
         } finally {

@@ -12,6 +12,7 @@ import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeText;
 import io.splashdam.shell.TimeoutOption;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.runtime.StartFailure;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -142,7 +143,7 @@ public final class ResetCommand implements Callable<Integer> {
         Plan plan;
         try {
             plan = file == null ? resetApplication() : resetPipeline();
-        } catch (LogAccessFailure e) {
+        } catch (LogAccessFailure | StartFailure e) {
             throw new CommandFailure(
                     LogAccessFailure.isTimeout(e) ? ExitCode.UNREACHABLE : ExitCode.FAILED,
                     String.valueOf(e.getMessage()),

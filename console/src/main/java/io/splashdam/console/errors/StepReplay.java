@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.console.http.Refusal;
 import io.splashdam.console.http.User;
@@ -15,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Returns dead letters to the {@code retry} that has written them, through a topic that its tasks read (ADR 103). */
@@ -58,7 +59,15 @@ final class StepReplay extends Replay {
         // Both the id of the application and the name of the store may contain hyphens.
         for (int at = step.indexOf('-'); at >= 0; at = step.indexOf('-', at + 1)) {
             TopicImage definitions = broker.image().topic(step.substring(0, at) + "-store-definitions");
-            isGivenUp |= definitions != null && isGivenUp(step.substring(at + 1), readers.open(definitions));
+            if (definitions != null) {
+                TopicReader reader = readers.open(definitions);
+                FormatVersion.APPLICATION.check(
+                        "Topic " + definitions.name(),
+                        lastValue(FormatVersion.KEY, reader),
+                        message -> Refusal.conflict(message + "."));
+                String definition = lastValue(step.substring(at + 1), reader);
+                isGivenUp |= definition != null && definition.lines().anyMatch("given.up=true"::equals);
+            }
         }
         if (changelog == null || isGivenUp) {
             throw Refusal.conflict("No application has the retry with the store " + step
@@ -67,12 +76,12 @@ final class StepReplay extends Replay {
         return changelog;
     }
 
-    private static boolean isGivenUp(String store, TopicReader definitions) {
-        var last = new AtomicBoolean();
+    private static @Nullable String lastValue(String key, TopicReader definitions) {
+        var last = new AtomicReference<@Nullable String>();
         definitions.read(0, definitions.start(0), definitions.stableEnd(0), (record, outcome) -> {
             byte[] value = record.valueCopy();
-            if (!outcome.isUncommitted() && Arrays.equals(record.keyCopy(), store.getBytes(UTF_8))) {
-                last.set(value != null && new String(value, UTF_8).lines().anyMatch("given.up=true"::equals));
+            if (!outcome.isUncommitted() && Arrays.equals(record.keyCopy(), key.getBytes(UTF_8))) {
+                last.set(value == null ? null : new String(value, UTF_8));
             }
         });
         return last.get();

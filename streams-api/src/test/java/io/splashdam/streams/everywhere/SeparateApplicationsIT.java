@@ -214,6 +214,20 @@ class SeparateApplicationsIT {
         assertThat(copies().values()).hasSize(ORDERS.size() * 7 / 8).containsOnly("x");
     }
 
+    /** The headers of a newer writer could have a layout in which the reader finds no order. */
+    @Test
+    void writerWithANewerFormatIsRefused() throws Exception {
+        startWriter().close();
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", shop.bootstrap), TEXT.serializer(), TEXT.serializer())) {
+            producer.send(new ProducerRecord<>(writer + "-store-definitions", "@format", "2"))
+                    .get();
+        }
+
+        assertThatThrownBy(() -> startCopy(Map.of("upstream.applications", writer)))
+                .hasMessageContainingAll(writer + "-store-definitions", "format version 2");
+    }
+
     @Test
     @Tag("soak")
     void resetAndRerunOfTheWriterDoNotBlockTheReader() throws Exception {

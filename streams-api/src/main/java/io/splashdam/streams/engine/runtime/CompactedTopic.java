@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.state.changelog.ChangelogReader;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -9,12 +10,18 @@ import java.util.Map;
 public final class CompactedTopic {
     private CompactedTopic() {}
 
-    /** Returns the last committed value of each key. The topic must exist. */
+    /**
+     * Returns the last committed value of each key in a topic of an application or pipeline. The topic must exist.
+     *
+     * @throws StartFailure if the topic has a newer format
+     */
     public static Map<String, String> read(LogClient logClient, String topic) {
-        return read(logClient, topic, 0);
+        Map<String, String> values = read(logClient, topic, 0);
+        FormatVersion.APPLICATION.check("Topic " + topic, values.remove(FormatVersion.KEY), StartFailure::new);
+        return values;
     }
 
-    /** Returns the same for one of several partitions. */
+    /** Returns the last committed value of each key in a partition of any topic. */
     public static Map<String, String> read(LogClient logClient, String topic, int partition) {
         Map<String, String> values = new LinkedHashMap<>();
         try (ChangelogReader reader = logClient.changelog(topic, partition)) {

@@ -20,6 +20,9 @@ public final class ResetMarker {
     /** The beginning of the value while a reset has not finished. */
     public static final String PENDING = "pending ";
 
+    /** The beginning of the value after a reset has finished. */
+    public static final String DONE = "done ";
+
     /** The metadata of the offsets that a reset sets. With none, the application would warn that its times are lost. */
     public static final String OFFSET_METADATA = CommitMetadata.NONE.encode();
 
@@ -41,7 +44,7 @@ public final class ResetMarker {
         String state = logClient.topics().contains(topic)
                 ? CompactedTopic.read(logClient, topic).getOrDefault(KEY, "")
                 : "";
-        if (state.startsWith(PENDING)) {
+        if (!state.isEmpty() && !state.startsWith(DONE)) {
             throw new StartFailure("The reset of application " + applicationId + " has not finished, so its offsets and"
                     + " stores do not match; repeat `splashdam reset --execute`");
         }

@@ -1,12 +1,15 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.errors.StreamsException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -29,6 +32,7 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, 
     /** Marks the entries that describe the position in one input, and are not times of its task. */
     public static final String OF_INPUT = "#";
 
+    /** The version of Kafka Streams. Our own version is an entry. */
     private static final byte VERSION = 2;
 
     /** Creates metadata without an order. */
@@ -36,7 +40,7 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, 
         this(partitionTimeMs, emittedMs, ByteBuffer.allocate(0));
     }
 
-    /** Parses metadata. Anything else, such as the empty text of an offset that a tool has set, contains no times. */
+    /** Parses metadata, and fails if its format is newer. Any other text, such as that of a tool, contains no times. */
     public static CommitMetadata decode(String text) {
         try {
             ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(text));
@@ -51,6 +55,8 @@ public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, 
                 String store = new String(bytes.array(), bytes.position(), length, StandardCharsets.UTF_8);
                 emittedMs.put(store, bytes.position(bytes.position() + length).getLong());
             }
+            String format = Objects.toString(emittedMs.remove(FormatVersion.KEY), null);
+            FormatVersion.APPLICATION.check("The metadata of a committed offset", format, StreamsException::new);
             return new CommitMetadata(partitionTimeMs, emittedMs, bytes.slice());
         } catch (IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException e) {
             return NONE;

@@ -1,0 +1,114 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An application refuses what a newer release has written, and leaves it as it is. */
+class NewerFormatIT {
+    private static final String[] REFUSAL = {"format version 2", "reads up to 1", "use the newer version"};
+
+    @TempDir
+    Path temp;
+
+    private Rig rig;
+
+    @BeforeEach
+    void open() {
+        rig = new Rig(temp);
+        rig.lines.writeByKey("in", "k", "first");
+        rig.lines.writeByKey("in", "k", "second");
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private static void count(StreamsBuilder builder) {
+        builder.stream("in").groupByKey().count();
+    }
+
+    @Test
+    void storesOfANewerStateDirectoryAreKept() throws Exception {
+        rig.start(Mode.EMBEDDED, NewerFormatIT::count).close();
+        Path format = temp.resolve("app/format");
+        assertThat(format).hasContent("1");
+        Files.writeString(format, "2\n");
+        Path logId = Files.writeString(temp.resolve("app/log-id"), "another layout");
+        Path store = Files.writeString(
+                Files.createDirectories(temp.resolve("app/0_0")).resolve("CURRENT"), "another database");
+
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, NewerFormatIT::count)).hasMessageContainingAll(REFUSAL);
+
+        assertThat(format).hasContent("2");
+        assertThat(logId).hasContent("another layout");
+        assertThat(store).hasContent("another database");
+        // The refused start has released the lock.
+        Files.writeString(format, "1\n");
+        Rig.catchUp(rig.start(Mode.EMBEDDED, NewerFormatIT::count));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"app-store-definitions", "app-splashdam-reset"})
+    void newerTopicIsRefused(String topic) {
+        rig.create(topic);
+        rig.lines.writeByKey(topic, "@format", "2");
+
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, NewerFormatIT::count))
+                .hasMessageContaining(topic)
+                .hasMessageContainingAll(REFUSAL);
+
+        assertThat(rig.client.endOffset(topic, 0)).isEqualTo(1);
+        assertThat(rig.splashdam.broker().image().topics())
+                .noneMatch(each -> each.name().endsWith("-changelog"));
+    }
+
+    @Test
+    void unknownStateOfAResetDoesNotCountAsFinished() {
+        rig.create("app-splashdam-reset");
+        rig.lines.writeByKey("app-splashdam-reset", "state", "paused");
+
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, Rig::copy)).hasMessageContaining("has not finished");
+    }
+
+    /** A running instance meets such an offset when it takes over a task from a newer instance. */
+    @ParameterizedTest
+    @EnumSource
+    void newerOffsetIsNotOverwritten(Mode mode) throws Exception {
+        var offsets = Map.of(
+                new TopicPartition("in", 0),
+                new OffsetAndMetadata(1, CommitMetadata.NONE.with("@format", 2).encode()));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
+            admin.alterConsumerGroupOffsets("app", offsets).all().get();
+
+            assertThatThrownBy(() -> {
+                        try (KafkaStreams app = rig.start(mode, Rig::copy)) {
+                            throw Rig.failureOf(app);
+                        }
+                    })
+                    .hasMessageContainingAll(REFUSAL);
+
+            assertThat(admin.listConsumerGroupOffsets("app")
+                            .partitionsToOffsetAndMetadata()
+                            .get())
+                    .isEqualTo(offsets);
+        }
+        assertThat(rig.client.endOffset("out", 0)).isZero();
+    }
+}
