@@ -1,6 +1,7 @@
 package io.splashdam.connect.file;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.connect.RetriableFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -75,9 +76,13 @@ final class FileSinkLock implements AutoCloseable {
         List<Entry> entries = new ArrayList<>();
         for (String line : Files.exists(written) ? Files.readAllLines(written) : List.<String>of()) {
             String[] words = line.split(" ", -1);
-            if (words.length < 5) {
-                // Earlier builds recorded only finished files, which the sink finds by their names.
+            if (words.length == 2 && words[0].equals(FormatVersion.KEY)) {
+                FormatVersion.APPLICATION.check(written.toString(), words[1], IOException::new);
                 continue;
+            }
+            if (words.length != 5) {
+                throw new IOException(written + " has the unknown line '" + line + "': use the version of Splashdam"
+                        + " that wrote it, or another directory");
             }
             int hyphen = words[0].lastIndexOf('-');
             TopicPartition partition =

@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FileSinkTest {
     private static final TopicPartition FIRST = new TopicPartition("orders", 0);
@@ -71,6 +73,22 @@ class FileSinkTest {
             assertThat(sink.complete(0, true)).isTrue();
             assertThatBothAreWritten();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "@format 2, 'format version 2, but this version of Splashdam reads up to 1: use the newer version'",
+        "orders-0 7 10, unknown line",
+        "orders-0 7 10 2 txt more, unknown line"
+    })
+    void unknownPositionsAreRefusedAndNoFileIsChanged(String line, String refusal) throws IOException {
+        Path written = Files.writeString(directory.resolve(".written-app-out"), line);
+        Path open = Files.writeString(directory.resolve(FIRST_OPEN), "a\nb\n");
+
+        assertThatThrownBy(this::open).hasMessageContaining(refusal);
+
+        assertThat(written).hasContent(line);
+        assertThat(open).hasContent("a\nb\n");
     }
 
     @Test
