@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.console.messages.NewRecord;
 import io.splashdam.console.read.Outcome;
 import io.splashdam.console.read.Readers;
@@ -35,6 +36,7 @@ final class Ledger {
     private final Readers readers;
     private final Map<String, BitSet> blocks = new HashMap<>();
     private @Nullable UUID ledgerId;
+    private @Nullable String format;
     private long position;
     private boolean hasForgotten;
 
@@ -52,7 +54,7 @@ final class Ledger {
         return position;
     }
 
-    /** Reads the committed changes of all nodes. */
+    /** Reads the committed changes of all nodes. Fails if the topic has a newer format. */
     void catchUp() {
         TopicImage topic = broker.image().topic(TOPIC);
         if (topic == null) {
@@ -60,19 +62,24 @@ final class Ledger {
         }
         if (!topic.id().equals(ledgerId)) {
             ledgerId = topic.id();
+            format = null;
             position = 0;
         }
         TopicReader reader = readers.open(topic);
         position = reader.read(0, position, reader.stableEnd(0), (record, outcome) -> {
             byte[] key = record.keyCopy();
             ByteBuffer bits = record.value();
-            if (outcome == Outcome.COMMITTED
-                    && key != null
+            String name = key == null ? null : new String(key, UTF_8);
+            if (FormatVersion.KEY.equals(name) && !outcome.isUncommitted()) {
+                format = bits == null ? null : UTF_8.decode(bits).toString();
+            } else if (outcome == Outcome.COMMITTED
+                    && name != null
                     && bits != null
                     && bits.remaining() <= BLOCK_OFFSETS / Byte.SIZE) {
-                blocks.put(new String(key, UTF_8), BitSet.valueOf(bits));
+                blocks.put(name, BitSet.valueOf(bits));
             }
         });
+        FormatVersion.HANDLED_DEAD_LETTERS.check("topic " + TOPIC, format, UnavailableException::new);
     }
 
     /** Forgets the entries of topics that this node does not know. Usually they have been deleted. */

@@ -408,6 +408,21 @@ class ErrorsIT {
     }
 
     @Test
+    void aLedgerOfANewerFormatIsNeitherUsedNorChanged() {
+        fail("a");
+        Map<String, Object> selection = select(api, 1);
+        node.client().createTopic(Ledger.TOPIC, 1, Map.of());
+        Records.append(node, Ledger.TOPIC, 0, "@format", "2");
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(api.get("errors").body()).contains("format version 2"));
+        assertThat(api.post(REPLAY, selection).error(503)).contains("format version 2", "reads up to 1");
+
+        assertThat(node.client().endOffset(Ledger.TOPIC, 0)).isEqualTo(1);
+        assertThat(all("orders")).hasSize(1);
+    }
+
+    @Test
     void theLedgerForgetsTopicsThatTheNodeDoesNotKnowUntilItLearnsOfANewOne() {
         fail("a");
         api.post("errors/dead/dismiss", select(api, 1)).json();
