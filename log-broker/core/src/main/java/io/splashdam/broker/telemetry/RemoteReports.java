@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -85,6 +86,13 @@ public final class RemoteReports implements ReportSource {
             List<MetricPoint> points = MetricPoint.parse(metrics);
             PushedReports reports = reportsOf(points);
             if (reports == null) {
+                otherVersion(points)
+                        .ifPresent(tag -> log.warn(
+                                "The console does not show an application of {}, which sends {} instead of {}: use"
+                                        + " the same version of Splashdam for applications and brokers",
+                                permissions.owner().name(),
+                                tag,
+                                PushedReports.TAG));
                 boolean isOwn = points.stream().anyMatch(point -> point.name().startsWith(OWN_METRICS));
                 return isOwn ? ErrorCode.NONE : ErrorCode.UNSUPPORTED_VERSION;
             }
@@ -102,6 +110,14 @@ public final class RemoteReports implements ReportSource {
                     e.getMessage());
             return ErrorCode.INVALID_RECORD;
         }
+    }
+
+    /** Returns the tag of reports that have another version than ours. */
+    static Optional<String> otherVersion(List<MetricPoint> points) {
+        return points.stream()
+                .flatMap(point -> point.tags().keySet().stream())
+                .filter(tag -> tag.matches("reports[0-9]{1,9}") && !tag.equals(PushedReports.TAG))
+                .findAny();
     }
 
     /** While a client replaces its reports, a push may have the old and the new ones. The value of the metric orders them. */
