@@ -41,6 +41,7 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
         election = (KafkaElection) configs.get(ELECTION);
     }
 
+    /** The user data has no version, so another layout requires another name. */
     @Override
     public String name() {
         return "splashdam-election";

@@ -60,7 +60,10 @@ final class UserData {
         return ByteBuffer.wrap(bytes.toByteArray());
     }
 
-    /** Returns a view of the fields after the version. Versions below {@code oldestVersion} were never released. */
+    /**
+     * Returns a view of the fields after the version. Versions below {@code oldestVersion} were never released. Newer
+     * versions only append fields, because any other change requires another name of the protocol.
+     */
     static ByteBuffer fieldsOf(ByteBuffer encoded, short oldestVersion) {
         ByteBuffer fields = encoded.duplicate();
         short version = fields.getShort();
