@@ -374,6 +374,8 @@ class SchemaTopologiesIT {
                 "run",
                 "--app",
                 Totals.class.getName(),
+                "--set",
+                "application.id=shop",
                 "--classpath",
                 state.toString(),
                 "--embedded",

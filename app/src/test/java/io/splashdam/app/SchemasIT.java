@@ -160,6 +160,18 @@ class SchemasIT {
     }
 
     @Test
+    void aCheckNamesTheFieldOfAChangedImport() throws IOException {
+        register("orders-value", "order.proto");
+        Path money = folder.resolve("common/money.proto");
+        Files.writeString(money, Files.readString(money).replaceFirst("s?int(32|64)", "double"));
+
+        CommandRun refused = broker.run("schemas --check orders-value " + folder.resolve("order.proto"));
+
+        assertThat(refused.exitCode()).isEqualTo(5);
+        assertThat(refused.err()).contains("common/money.proto", "cannot be read as double");
+    }
+
+    @Test
     void anInterruptedImportIsCompletedByTheNextOne() throws IOException {
         register("orders-value", "order.proto");
         ok(broker.withInput(ORDER + "\n", "produce -t orders --subject orders-value"));

@@ -3,6 +3,7 @@ package io.splashdam.app.schemas;
 import static io.splashdam.schemas.client.RegistryClient.segment;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.splashdam.app.registry.RegistryOptions;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.schemas.client.SchemaFiles;
@@ -197,13 +198,21 @@ public final class SchemasCommand implements Callable<Integer> {
         print(row, "registered " + name + " version " + row.version() + " with id " + row.id());
     }
 
-    private void check(String name, SchemaFiles schema) {
+    /** The imports are checked first, because a registry can only check a file whose imports it has. */
+    private void check(String subject, SchemaFiles schema) {
         RegistryClient registry = registry();
-        String path = "/compatibility/subjects" + segment(name) + "/versions?verbose=true";
-        // Any schema can be the first one of a subject.
-        JsonNode result = registry.find("POST", path, registry.request(schema, false));
-        boolean isCompatible =
-                result.isMissingNode() || result.path("is_compatible").asBoolean();
+        String name = subject;
+        JsonNode result = MissingNode.getInstance();
+        boolean isCompatible = true;
+        for (int count = 1; isCompatible && count <= schema.files().size(); count++) {
+            var part = new SchemaFiles(schema.type(), schema.files().subList(0, count));
+            name = count == schema.files().size() ? subject : part.root().name();
+            String path = "/compatibility/subjects" + segment(name) + "/versions?verbose=true";
+            result = registry.find("POST", path, registry.request(part, false));
+            // Any schema can be the first one of a subject.
+            isCompatible =
+                    result.isMissingNode() || result.path("is_compatible").asBoolean();
+        }
         List<String> reasons =
                 result.path("messages").valueStream().map(JsonNode::asText).toList();
         if (isCompatible || output.isJson()) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.avro.Schema;
 import org.apache.avro.Schema.Type;
@@ -137,6 +138,25 @@ final class AvroRules extends Comparison<Schema> {
             }
         }
         reader.getFields().forEach(field -> compareField(field, written.get(field.name()), path.field(field.name())));
+        if (isExact) {
+            refuseRenaming(reader, written.keySet(), path);
+        }
+    }
+
+    /** A renamed field with a default is compatible, but loses its values. */
+    private void refuseRenaming(Schema reader, Set<String> written, FieldPath path) {
+        Optional<String> removed = written.stream()
+                .filter(name -> reader.getField(name) == null)
+                .sorted()
+                .findFirst();
+        Optional<Schema.Field> added = reader.getFields().stream()
+                .filter(field -> field.hasDefaultValue() && !written.contains(field.name()))
+                .findFirst();
+        if (removed.isPresent() && added.isPresent()) {
+            refuse(path.field(removed.get())
+                    .says("is gone, and " + added.get().name()
+                            + " is new; if it was renamed, its values would be lost"));
+        }
     }
 
     private void compareField(Schema.Field field, Schema.@Nullable Field written, FieldPath path) {

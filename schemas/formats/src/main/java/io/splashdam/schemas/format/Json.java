@@ -101,7 +101,7 @@ final class Json {
             }
         };
         try {
-            JsonGenerator out = MAPPER.createGenerator(text).enable(JsonGenerator.Feature.STRICT_DUPLICATE_DETECTION);
+            JsonGenerator out = MAPPER.createGenerator(text);
             decoding.writeTo(out);
             out.close();
             return text.toString();

@@ -101,9 +101,10 @@ final class ProtobufFromJson {
         FieldDescriptor field = name.startsWith("[") && name.endsWith("]")
                 ? symbols.extension(name.substring(1, name.length() - 1))
                 : type.getFields().stream()
-                        .filter(candidate -> candidate.getJsonName().equals(name))
+                        .filter(candidate -> candidate.getName().equals(name)
+                                || (candidate.getJsonName().equals(name) && type.findFieldByName(name) == null))
                         .findFirst()
-                        .orElse(type.findFieldByName(name));
+                        .orElse(null);
         if (field == null || !field.getContainingType().equals(type)) {
             throw path.refuse("is not in the message " + type.getFullName());
         }

@@ -20,18 +20,34 @@ final class ProtobufRules extends Comparison<Descriptor> {
             List.of(Type.UINT32, Type.UINT64),
             List.of(Type.SINT32, Type.SINT64));
 
-    private final boolean isExact;
-
-    private ProtobufRules(boolean isExact) {
-        this.isExact = isExact;
+    /** Each level includes the ones before it. */
+    enum Level {
+        /** No field has a type that the reader would skip or misread. */
+        FIELDS,
+        /** The rules of a registry, which also cover names, required fields and oneofs. */
+        COMPATIBLE,
+        /** No value is truncated, and no field has another number. */
+        EXACT
     }
 
-    static List<String> whyCannotRead(FileDescriptor reader, FileDescriptor writer, boolean isExact) {
+    private final Level level;
+
+    private ProtobufRules(Level level) {
+        this.level = level;
+    }
+
+    static List<String> whyMisreads(Descriptor reader, Descriptor writer) {
+        ProtobufRules rules = new ProtobufRules(Level.FIELDS);
+        rules.follow(reader, writer, FieldPath.ROOT.field(reader.getName()));
+        return rules.reasons();
+    }
+
+    static List<String> whyCannotRead(FileDescriptor reader, FileDescriptor writer, Level level) {
         if (!reader.getPackage().equals(writer.getPackage())) {
             return List.of("The package is '" + writer.getPackage() + "' in the writer's schema, and '"
                     + reader.getPackage() + "' in the reader's.");
         }
-        ProtobufRules rules = new ProtobufRules(isExact);
+        ProtobufRules rules = new ProtobufRules(level);
         Map<String, Descriptor> known = ProtobufSymbols.messages(reader).stream()
                 .collect(Collectors.toMap(Descriptor::getFullName, message -> message));
         for (Descriptor written : ProtobufSymbols.messages(writer)) {
@@ -57,6 +73,20 @@ final class ProtobufRules extends Comparison<Descriptor> {
             FieldDescriptor read = reader.findFieldByNumber(written.getNumber());
             if (read != null) {
                 compareField(read, written, path.field(read.getName()));
+            }
+        }
+        if (level != Level.FIELDS) {
+            comparePresence(reader, writer, path);
+        }
+    }
+
+    private void comparePresence(Descriptor reader, Descriptor writer, FieldPath path) {
+        for (FieldDescriptor written : writer.getFields()) {
+            if (reader.findFieldByNumber(written.getNumber()) != null) {
+                continue;
+            }
+            if (level == Level.EXACT && reader.findFieldByName(written.getName()) != null) {
+                refuse(path.field(written.getName()).says("has another number, so its values would be lost"));
             } else if (written.isRequired()) {
                 refuse(path.field(written.getName())
                         .says("is required in the writer's schema, and is missing in the reader's"));
@@ -77,14 +107,19 @@ final class ProtobufRules extends Comparison<Descriptor> {
     private void compareField(FieldDescriptor reader, FieldDescriptor writer, FieldPath path) {
         boolean isNumber = writer.getLiteType().isPackable();
         if (encoding(reader) != encoding(writer)
-                || (isExact && !keepsValues(reader, writer))
+                || (level == Level.EXACT && !keepsValues(reader, writer))
                 || (isNumber && reader.isRepeated() != writer.isRepeated())
                 || (writer.getType() == Type.BYTES && reader.needsUtf8Check())
-                || (writer.getJavaType() == JavaType.MESSAGE && !isSameMessage(reader, writer))) {
+                || (writer.getJavaType() == JavaType.MESSAGE
+                        && level != Level.FIELDS
+                        && !isSameMessage(reader, writer))) {
             refuseChange(path, describe(reader), describe(writer));
         } else if (writer.getJavaType() == JavaType.MESSAGE) {
             follow(reader.getMessageType(), writer.getMessageType(), path);
-        } else if (reader.isRequired() && reader.legacyEnumFieldTreatedAsClosed() && !hasAllValues(reader, writer)) {
+        } else if (level != Level.FIELDS
+                && reader.isRequired()
+                && reader.legacyEnumFieldTreatedAsClosed()
+                && !hasAllValues(reader, writer)) {
             // The reader would treat the field as absent, and reject the whole message.
             refuse(path.says(
                     "is required, and can have a value in the writer's schema that the reader's enum does not have"));

@@ -164,17 +164,22 @@ public final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public List<String> whyCannotRead(ParsedSchema writer) {
-        return compare(writer, false);
+        return compare(writer, ProtobufRules.Level.COMPATIBLE);
     }
 
     @Override
     public List<String> whyCannotReadExactly(ParsedSchema writer) {
-        return compare(writer, true);
+        return compare(writer, ProtobufRules.Level.EXACT);
     }
 
-    private List<String> compare(ParsedSchema writer, boolean isExact) {
+    /** Returns a sentence for each field whose values the parser of a reader would skip or misread without an error. */
+    public static List<String> whyMisreads(Descriptor reader, Descriptor writer) {
+        return ProtobufRules.whyMisreads(reader, writer);
+    }
+
+    private List<String> compare(ParsedSchema writer, ProtobufRules.Level level) {
         return writer instanceof ProtobufSchema other
-                ? ProtobufRules.whyCannotRead(descriptor, other.descriptor, isExact)
+                ? ProtobufRules.whyCannotRead(descriptor, other.descriptor, level)
                 : Comparison.otherFormat(this, writer);
     }
 

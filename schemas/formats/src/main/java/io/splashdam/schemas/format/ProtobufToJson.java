@@ -135,13 +135,13 @@ final class ProtobufToJson {
     }
 
     private void fields(Message message) throws IOException {
-        // A row has all fields, because the column of a missing field would keep its old value.
+        // A search must find default values. In a row, the column of a missing field would also keep its old value.
         Set<FieldDescriptor> fields =
-                new LinkedHashSet<>(isRow ? message.getDescriptorForType().getFields() : List.of());
+                new LinkedHashSet<>(message.getDescriptorForType().getFields());
+        fields.removeIf(field -> !isRow && field.hasPresence() && !message.hasField(field));
         fields.addAll(message.getAllFields().keySet());
         for (FieldDescriptor field : fields) {
-            String name = isRow ? field.getName() : field.getJsonName();
-            out.writeFieldName(field.isExtension() ? "[" + field.getFullName() + "]" : name);
+            out.writeFieldName(field.isExtension() ? "[" + field.getFullName() + "]" : field.getName());
             if (field.hasPresence() && !message.hasField(field) && !field.hasDefaultValue()) {
                 out.writeNull();
             } else if (field.isMapField()) {

@@ -12,7 +12,6 @@ import io.splashdam.schemas.format.ParsedSchema;
 import io.splashdam.schemas.format.ProtobufSchema;
 import io.splashdam.schemas.format.SchemaType;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -60,7 +59,7 @@ enum ProtobufFormat implements Format {
                 schema,
                 schema,
                 value -> write(indexes, type, (Message) value),
-                writer -> payload -> read(payload, (ProtobufSchema) writer, prototype),
+                writer -> reader((ProtobufSchema) writer, prototype),
                 source instanceof Descriptor ? null : preserved);
     }
 
@@ -98,14 +97,23 @@ enum ProtobufFormat implements Format {
         return bytes;
     }
 
-    /** The bytes of any message would be parsed without an error, so the names are compared. */
-    private static Object read(ByteBuffer payload, ProtobufSchema writer, Message prototype) throws IOException {
-        Descriptor written = writer.readMessageIndexes(payload);
-        if (!nameInFile(written).equals(nameInFile(prototype.getDescriptorForType()))) {
-            throw new IOException("it is a " + written.getFullName() + ", and not a "
-                    + prototype.getDescriptorForType().getFullName());
-        }
-        return prototype.getParserForType().parseFrom(payload);
+    private static Binding.Reader reader(ProtobufSchema writer, Message prototype) {
+        var misfits = new BoundedCache<Descriptor, List<String>>();
+        return payload -> {
+            List<String> reasons = misfits.get(
+                    writer.readMessageIndexes(payload), written -> misfits(prototype.getDescriptorForType(), written));
+            if (!reasons.isEmpty()) {
+                throw new IOException(reasons.get(0));
+            }
+            return prototype.getParserForType().parseFrom(payload);
+        };
+    }
+
+    /** The parser accepts the bytes of any message, and skips fields of other types without an error. */
+    private static List<String> misfits(Descriptor expected, Descriptor written) {
+        return nameInFile(written).equals(nameInFile(expected))
+                ? ProtobufSchema.whyMisreads(expected, written)
+                : List.of("it is a " + written.getFullName() + ", and not a " + expected.getFullName());
     }
 
     private static String nameInFile(Descriptor type) {

@@ -269,7 +269,8 @@ class ProtobufSchemaTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            int64 order_id = 1; | {'orderId':'5'} | 0805
+            int64 order_id = 1; | {'order_id':'5'} | 0805
+            enum E { Z = 0; } E a = 1; repeated N b = 2; N c = 3; | {'a':'Z','b':[]} | ``
             fixed32 a = 1; | {'a':4294967295} | 0dffffffff
             optional bool a = 1; | {'a':false} | 0800
             bytes a = 1; | {'a':'/w=='} | 0a01ff

@@ -74,7 +74,10 @@ final class RandomProtobuf implements RandomPairsTest.RandomFormat {
                     .toByteArray();
             String json = writer.toJson(ByteBuffer.wrap(payload));
             assertThat(JSON.readTree(json))
-                    .isEqualTo(JSON.readTree(JsonFormat.printer().print(written)));
+                    .isEqualTo(JSON.readTree(JsonFormat.printer()
+                            .preservingProtoFieldNames()
+                            .alwaysPrintFieldsWithNoPresence()
+                            .print(written)));
             assertThat(writer.fromJson(json, name)).isEqualTo(payload);
         }
         return 10;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.google.protobuf.Api;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Method;
 import io.splashdam.schemas.client.MemoryRegistry;
@@ -66,6 +67,14 @@ class SchemaSerdesTest {
                 @Default("[1]") List<Long> parts,
                 @Default("LARGE") @Nullable Size size,
                 @Nullable Item gift) {}
+    }
+
+    interface Extended {
+        record Order(
+                int id,
+                String removed,
+                Instant time,
+                @Default("EUR") String currency) {}
     }
 
     interface WithoutDefault {
@@ -145,7 +154,14 @@ class SchemaSerdesTest {
         var before = of(format, First.Order.class);
         var now = of(format, Second.Order.class);
 
-        assertThat(now.whyCannotRead(before.storedSchema(), false)).isEmpty();
+        assertThat(of(format, Extended.Order.class).whyCannotRead(before.storedSchema(), false))
+                .isEmpty();
+        assertThat(before.whyCannotRead(of(format, Extended.Order.class).storedSchema(), false))
+                .isEmpty();
+        assertThat(now.whyCannotRead(before.storedSchema(), false))
+                .singleElement()
+                .asString()
+                .contains("removed", "renamed");
         assertThat(now.whyCannotRead(before.storedSchema(), true)).isNotEmpty();
         assertThat(convert(new First.Order(1, "x", Instant.EPOCH), before, now))
                 .isEqualTo(new Second.Order(1, Instant.EPOCH, "EUR", List.of(1L), Size.LARGE, null));
@@ -192,6 +208,26 @@ class SchemaSerdesTest {
                 .containsSubsequence("Total.cents", "int64", "int32");
         assertThat(of("avro", Double.class).whyCannotRead(of("avro", Long.class).storedSchema(), false))
                 .hasSize(1);
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void aMessageWithAFieldOfAnotherTypeIsNotRead() {
+        var file = (ProtobufSchema)
+                SchemaType.PROTOBUF.parse("syntax = 'proto3'; message Total { int32 cents = 1; }", Map.of());
+        Descriptor type = file.message("Total");
+        var value = DynamicMessage.newBuilder(type)
+                .setField(type.findFieldByNumber(1), 3)
+                .build();
+        Serde<DynamicMessage> own = inMemory(SchemaSerdes.protobuf(type));
+
+        assertThat(convert(value, own, inMemory((Serde<DynamicMessage>) total("int64")))
+                        .getAllFields()
+                        .values())
+                .containsExactly(3L);
+        assertThatThrownBy(() -> convert(value, own, inMemory((Serde<DynamicMessage>) total("double"))))
+                .isInstanceOf(SerializationException.class)
+                .hasMessageContaining("Total.cents");
     }
 
     private static SchemaSerde<?> total(String type) {
