@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopicLog implements SchemaLog {
     private static final TopicPartition PARTITION = new TopicPartition(SCHEMAS_TOPIC, 0);
-    private static final int READ_BYTES = 256 << 10;
+
+    /** Each read copies the catalog once. */
+    private static final int READ_BYTES = 2 << 20;
+
     private static final long ATTEMPT_TIMEOUT_MS = 3_000;
 
     /** They override every default of the broker that could remove or refuse a record. */
