@@ -5,15 +5,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts keys and values of any format to JSON and back. A {@link org.apache.kafka.common.errors.SerializationException}
+ * Converts JSON to keys and values of any format. A {@link org.apache.kafka.common.errors.SerializationException}
  * is the fault of the record, and a {@link RegistryUnavailableException} is not.
  */
 public record RecordJson(RegistryClient registry) {
-    /** Returns one line of JSON for bytes in the {@link WireFormat}. */
-    public String toJson(byte[] bytes) {
-        return registry.schema(WireFormat.id(bytes)).toJson(WireFormat.payload(bytes));
-    }
-
     /**
      * Returns a function that writes JSON with the schema that is now the latest of a subject.
      *

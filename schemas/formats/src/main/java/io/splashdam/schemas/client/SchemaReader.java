@@ -37,7 +37,7 @@ public final class SchemaReader {
     }
 
     /**
-     * Returns the same as {@link RecordJson#toJson}, or null for a number. Eight bytes are a number unless their subject
+     * Returns one line of JSON for bytes in the {@link WireFormat}, or null for a number. Eight bytes are a number unless their subject
      * exists, or their topic has had a record of another size with their id.
      *
      * @param subject {@code TOPIC-key} or {@code TOPIC-value}; null if the bytes cannot be a number

@@ -2,7 +2,7 @@
  * A client of any registry with Confluent's REST API. All classes are thread-safe, and block their callers.
  *
  * <pre>
- *   RecordJson, serdes ─► RegistryClient (caches, references) ─► RegistryHttp (URLs, login, retries)
+ *   RecordJson, SchemaReader, serdes ─► RegistryClient (caches, references) ─► RegistryHttp (URLs, login, retries)
  * </pre>
  */
 @NullMarked
