@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Async;
@@ -260,7 +261,7 @@ class AsyncAppIT {
     @Test
     @Tag("soak")
     void manyKillsLoseNoAnswerAndDoubleNone() throws Exception {
-        killAndRead(20, System.nanoTime());
+        killAndRead(Soak.size(20, 3), System.nanoTime());
     }
 
     private void killAndRead(int rounds, long seed) throws Exception {

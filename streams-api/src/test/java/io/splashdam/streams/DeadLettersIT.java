@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.errors.DeadLetter;
@@ -173,7 +174,7 @@ class DeadLettersIT {
     @Test
     @Tag("soak")
     void manyKillsLoseNoLetterAndDoubleNone() throws Exception {
-        killAndCount(40, System.nanoTime());
+        killAndCount(Soak.size(40, 3), System.nanoTime());
     }
 
     private void killAndCount(int rounds, long seed) throws Exception {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.delay.Attempts;
 import io.splashdam.streams.kstream.Async;
@@ -106,7 +107,7 @@ class DelayAppIT {
     @Test
     @Tag("soak")
     void manyKillsLoseNothingThatWaitsAndDoubleNothing() throws Exception {
-        killAndRead(30, System.nanoTime());
+        killAndRead(Soak.size(30, 3), System.nanoTime());
     }
 
     private void killAndRead(int rounds, long seed) throws Exception {

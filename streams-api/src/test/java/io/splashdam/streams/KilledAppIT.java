@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import java.io.File;
@@ -30,7 +31,7 @@ class KilledAppIT {
     @ValueSource(ints = {1, 3})
     @Tag("soak")
     void everyWordIsCountedOnceAfterManyKills(int threads) throws Exception {
-        killAndCount(60, threads, Long.getLong("kill.seed", System.nanoTime()));
+        killAndCount(Soak.size(60, 3), threads, Long.getLong("kill.seed", System.nanoTime()));
     }
 
     private void killAndCount(int rounds, int threads, long seed) throws Exception {

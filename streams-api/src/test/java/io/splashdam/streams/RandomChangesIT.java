@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.RandomOperator.Kind;
 import io.splashdam.streams.RandomOperator.Option;
@@ -147,7 +148,7 @@ class RandomChangesIT {
     @Test
     @Tag("soak")
     void manySeeds() throws Exception {
-        check(Integer.getInteger("random.seeds", 2000));
+        check(Integer.getInteger("random.seeds", Soak.size(2000)));
     }
 
     private void check(int seeds) throws Exception {

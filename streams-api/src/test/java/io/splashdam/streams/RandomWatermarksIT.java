@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
@@ -56,7 +57,7 @@ class RandomWatermarksIT {
     @Test
     @Tag("soak")
     void manyTopologies() throws Exception {
-        compare(100);
+        compare(Soak.size(100));
     }
 
     private void compare(int count) throws Exception {

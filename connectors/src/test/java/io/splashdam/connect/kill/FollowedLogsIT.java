@@ -3,6 +3,7 @@ package io.splashdam.connect.kill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.process.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * not their timing.
  */
 class FollowedLogsIT {
-    private static final int SECONDS = Integer.getInteger("follow.seconds", 600);
+    private static final int SECONDS = Integer.getInteger("follow.seconds", Soak.size(600, 30));
     private static final long SEED = Long.getLong("follow.seed", System.nanoTime());
     private static final int MAX_LINES_AHEAD = 20_000;
 

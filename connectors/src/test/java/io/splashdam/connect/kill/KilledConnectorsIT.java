@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.jdbc.Postgres;
 import io.splashdam.connect.jdbc.Tables;
 import io.splashdam.connect.runtime.ConnectRunner;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the input, in order. The options are {@code -Dkill.rounds=20 -Dkill.seed=N}.
  */
 class KilledConnectorsIT {
-    private static final int ROUNDS = Integer.getInteger("kill.rounds", 20);
+    private static final int ROUNDS = Integer.getInteger("kill.rounds", Soak.size(20, 4));
     private static final long SEED = Long.getLong("kill.seed", System.nanoTime());
     private static final int LINES = 400;
     private static final Duration PATIENCE = Duration.ofSeconds(90);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.console.Api;
 import io.splashdam.console.Browser;
@@ -57,8 +58,8 @@ class MessagesIT {
 
     @Test
     @Tag("soak")
-    void aKeyIsFoundAmongTenMillionMessages() {
-        findAmong(10_000_000);
+    void aKeyIsFoundAmongMillionsOfMessages() {
+        findAmong(Soak.size(10_000_000));
     }
 
     private void findAmong(int count) {

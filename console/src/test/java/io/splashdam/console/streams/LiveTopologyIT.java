@@ -3,6 +3,7 @@ package io.splashdam.console.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.Sinks;
@@ -139,7 +140,7 @@ class LiveTopologyIT {
             shipping.subscribe(List.of("charged"));
             Set<String> alarms = new LinkedHashSet<>();
             long records = 0;
-            while (records < 200 * 3_600) {
+            while (records < 200L * Soak.size(3_600)) {
                 records += shipping.poll(Duration.ofSeconds(1)).count();
                 browser.run("await page.waitForTimeout(1000); return page.locator('.need, .notice').allInnerTexts()")
                         .forEach(text -> alarms.add(text.asText()));

@@ -13,6 +13,7 @@ import io.netty.handler.ssl.OpenSslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.splashdam.broker.config.AuthorizerConfig;
 import io.splashdam.broker.config.TlsConfig;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.server.net.Buffers;
 import io.splashdam.server.net.Leaks;
 import io.splashdam.server.tls.CertificateAuthority;
@@ -296,8 +297,8 @@ class TlsIT {
 
     @Test
     @Tag("soak")
-    void certificateIsReloadedAHundredTimesUnderLoad() throws Exception {
-        reloadUnderLoad(100);
+    void certificateIsReloadedManyTimesUnderLoad() throws Exception {
+        reloadUnderLoad(Soak.size(100));
     }
 
     private void reloadUnderLoad(int times) throws Exception {

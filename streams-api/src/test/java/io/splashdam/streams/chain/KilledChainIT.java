@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.KafkaProcess;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
@@ -33,8 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>{@code -Dchain.rounds=100 -Dchain.records=100000 -Dchain.seed=N}; the soak's figures go to standard output.
  */
 class KilledChainIT {
-    private static final int ROUNDS = Integer.getInteger("chain.rounds", 20);
-    private static final int RECORDS = Integer.getInteger("chain.records", 100_000);
+    private static final int ROUNDS = Integer.getInteger("chain.rounds", Soak.size(20, 3));
+    private static final int RECORDS = Integer.getInteger("chain.records", Soak.size(100_000, 20_000));
 
     /**
      * The factor for the number of records in the first round, which ends when all of them are processed and flushed.

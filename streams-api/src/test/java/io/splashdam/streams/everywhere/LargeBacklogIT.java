@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
@@ -42,8 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("soak")
 class LargeBacklogIT {
-    private static final int RECORDS = Integer.getInteger("backlog.records", 20_000_000);
-    private static final int OUTAGE_S = Integer.getInteger("backlog.outage.seconds", 60);
+    private static final int RECORDS = Integer.getInteger("backlog.records", Soak.size(20_000_000, 1_000_000));
+    private static final int OUTAGE_S = Integer.getInteger("backlog.outage.seconds", Soak.size(60, 10));
     private static final int PARTITIONS = 4;
     private static final int PRODUCTS = 997;
     private static final int BATCH_RECORDS = 1_000;

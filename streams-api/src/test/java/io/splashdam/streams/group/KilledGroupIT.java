@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.KafkaProcess;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Options: {@code -Dgroup.rounds=100 -Dgroup.rate=2000 -Dgroup.seed=N}. Measurements are printed to standard output.
  */
 class KilledGroupIT {
-    private static final int ROUNDS = Integer.getInteger("group.rounds", 20);
+    private static final int ROUNDS = Integer.getInteger("group.rounds", Soak.size(20, 3));
     private static final int RATE = Integer.getInteger("group.rate", 1000);
     private static final long SEED = Long.getLong("group.seed", System.nanoTime());
 

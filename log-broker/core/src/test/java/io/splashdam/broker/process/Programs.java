@@ -9,7 +9,7 @@ public final class Programs {
     /** Skips the test. Fails it if {@code REQUIRE_TEST_PROGRAMS} is set, as in the pipeline. Never returns. */
     public static <T> T missing(String what) {
         if (System.getenv("REQUIRE_TEST_PROGRAMS") != null) {
-            throw new AssertionError("no " + what + " here; .ci/run must install it");
+            throw new AssertionError("no " + what + " here; .ci/install must install it");
         }
         System.out.println("skipped: no " + what + " here");
         return Assumptions.abort("no " + what);

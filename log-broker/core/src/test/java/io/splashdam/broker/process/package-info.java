@@ -1,2 +1,2 @@
-/** Runs third-party programs in separate processes, for the tests of several modules. */
+/** What the tests of several modules share: programs in separate processes, and the size of long tests. */
 package io.splashdam.broker.process;

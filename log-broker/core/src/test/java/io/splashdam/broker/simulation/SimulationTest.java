@@ -2,6 +2,7 @@ package io.splashdam.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogging.class)
 class SimulationTest {
     private static final int SEEDS = 270;
-    private static final int SOAK_SEEDS = 10_000;
+    private static final int SOAK_SEEDS = Soak.size(10_000);
 
     @Test
     void nothingAcknowledgedIsLostOrDoubled() {
@@ -22,7 +23,7 @@ class SimulationTest {
 
     @Test
     @Tag("soak")
-    void nothingAcknowledgedIsLostOrDoubledInTenThousandWorlds() {
+    void nothingAcknowledgedIsLostOrDoubledInManyWorlds() {
         run(1_000_000, SOAK_SEEDS);
     }
 

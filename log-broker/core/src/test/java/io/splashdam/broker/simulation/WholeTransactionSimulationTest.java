@@ -2,6 +2,7 @@ package io.splashdam.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(QuietLogging.class)
 class WholeTransactionSimulationTest {
     private static final int SEEDS = 100;
-    private static final int SOAK_SEEDS = 10_000;
+    private static final int SOAK_SEEDS = Soak.size(10_000);
     private static final int DETECTION_SEEDS = 200;
 
     /** The number of seeds that must detect a defect before the search stops. */
@@ -43,7 +44,7 @@ class WholeTransactionSimulationTest {
 
     @Test
     @Tag("soak")
-    void aTransactionIsThereWholeOrNotAtAllInTenThousandWorlds() {
+    void aTransactionIsThereWholeOrNotAtAllInManyWorlds() {
         run(1_000_000, SOAK_SEEDS);
     }
 

@@ -2,6 +2,7 @@ package io.splashdam.server.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +42,8 @@ class FuzzIT {
         long seed = Long.getLong("fuzz.seed", System.nanoTime());
         long startedNs = System.nanoTime();
         long untilNs = startedNs
-                + Duration.ofSeconds(Long.getLong("fuzz.seconds", 3_600)).toNanos();
+                + Duration.ofSeconds(Long.getLong("fuzz.seconds", Soak.size(3_600)))
+                        .toNanos();
         try (FuzzRun run = new FuzzRun(directory)) {
             long warmHeapBytes = 0;
             for (int round = 1; round <= WARM_UP_ROUNDS + 1 || System.nanoTime() < untilNs; round++) {

@@ -2,6 +2,7 @@ package io.splashdam.server.kill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -59,14 +60,8 @@ class KillAfterDeleteRecordsIT {
 
     @Test
     @Tag("soak")
-    void onlyDeletedRecordsAreMissingAfterThreeKills() throws Exception {
-        run(3);
-    }
-
-    @Test
-    @Tag("soak")
-    void onlyDeletedRecordsAreMissingAfterEightyKills() throws Exception {
-        run(80);
+    void onlyDeletedRecordsAreMissingAfterManyKills() throws Exception {
+        run(Soak.size(80, 3));
     }
 
     private void run(int rounds) throws Exception {

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.outcome.Event;
 import io.splashdam.broker.outcome.Observations;
+import io.splashdam.broker.process.Soak;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,8 +42,8 @@ class KillTransactionsIT {
 
     @Test
     @Tag("soak")
-    void transactionsAreAtomicAfterTwentyKills() throws Exception {
-        run(20);
+    void transactionsAreAtomicAfterManyKills() throws Exception {
+        run(Soak.size(20, 3));
     }
 
     private void run(int rounds) throws Exception {

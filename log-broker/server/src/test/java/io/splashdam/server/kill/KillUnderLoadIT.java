@@ -2,6 +2,7 @@ package io.splashdam.server.kill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,14 +39,8 @@ class KillUnderLoadIT {
 
     @Test
     @Tag("soak")
-    void acknowledgedRecordsExistOnceAfterTwentyKills() throws Exception {
-        run(20);
-    }
-
-    @Test
-    @Tag("soak")
-    void acknowledgedRecordsExistOnceAfterTwoHundredKills() throws Exception {
-        run(200);
+    void acknowledgedRecordsExistOnceAfterManyKills() throws Exception {
+        run(Soak.size(200, 3));
     }
 
     private void run(int rounds) throws Exception {

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.simulation.QuietLogging;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(QuietLogging.class)
 class OrderSimulationTest {
     private static final int SEEDS = 300;
-    private static final int SOAK_SEEDS = 20_000;
+    private static final int SOAK_SEEDS = Soak.size(20_000);
 
     @Test
     void everyDeploymentGivesTheResultsOfOneThread() {
@@ -36,7 +37,7 @@ class OrderSimulationTest {
 
     @Test
     @Tag("soak")
-    void twentyThousandDeploymentsGiveTheResultsOfOneThread() {
+    void manyDeploymentsGiveTheResultsOfOneThread() {
         run(Long.getLong("simulation.seed", 1_000_000), Integer.getInteger("simulation.seeds", SOAK_SEEDS));
     }
 

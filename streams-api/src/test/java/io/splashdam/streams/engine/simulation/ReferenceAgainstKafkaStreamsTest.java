@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.simulation.QuietLogging;
 import io.splashdam.streams.ApacheLoader;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -48,8 +49,8 @@ class ReferenceAgainstKafkaStreamsTest {
     @Test
     @Tag("soak")
     void manyTopologiesHaveTheSameResults() throws Exception {
-        compare(2_000);
-        compareItems(1_000);
+        compare(Soak.size(2_000));
+        compareItems(Soak.size(1_000));
     }
 
     private void compare(int defaultCount) throws Exception {

@@ -3,6 +3,7 @@ package io.splashdam.tests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.CommandRun;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.tests.cluster.NodeProcess.Roles;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The tests send POSIX signals.")
 abstract class ClusterFixture {
-    static final int ROUNDS = Integer.getInteger("cluster.rounds", 12);
+    static final int ROUNDS = Integer.getInteger("cluster.rounds", Soak.size(12, 3));
     static final long SEED = Long.getLong("cluster.seed", System.nanoTime());
 
     ProcessCluster cluster;

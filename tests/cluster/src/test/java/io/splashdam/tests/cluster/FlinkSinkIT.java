@@ -2,6 +2,7 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.tests.cluster.NodeProcess.Roles;
 import java.io.File;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class FlinkSinkIT {
-    private static final int IDS = Integer.getInteger("flink.ids", 50_000);
+    private static final int IDS = Integer.getInteger("flink.ids", Soak.size(50_000, 2_000));
     private static final int SUBTASKS = 20;
 
     private static final String JARS =

@@ -3,6 +3,7 @@ package io.splashdam.tests.cluster;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.tests.cluster.Bottleneck.Kind;
 import io.splashdam.tests.cluster.NodeProcess.Roles;
 import java.io.BufferedOutputStream;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Lets kcat write more than three nodes with default settings can take. See docs/overload.md. */
 class OverloadedClusterIT extends ClusterFixture {
     private static final TopicPartition LOAD = new TopicPartition("load", 0);
-    private static final int SECONDS = Integer.getInteger("overload.seconds", 60);
+    private static final int SECONDS = Integer.getInteger("overload.seconds", Soak.size(60, 5));
     private static final int PRODUCERS = Integer.getInteger("overload.producers", 4);
     private static final int RECORD_BYTES = 1_000;
     private static final int WARM_UP_RECORDS = 30_000;

@@ -1,5 +1,6 @@
 package io.splashdam.tests.cluster;
 
+import io.splashdam.broker.process.Soak;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 final class ScaleLayout {
     static final int REAL_BROKER = 1;
     static final int BROKERS = Integer.getInteger("scale.brokers", 100);
-    static final int PARTITIONS = Integer.getInteger("scale.partitions", 100_000);
+    static final int PARTITIONS = Integer.getInteger("scale.partitions", Soak.size(100_000, 10_000));
     static final int TOPICS = Integer.getInteger("scale.topics", 1_000);
     static final int ROUNDS = Integer.getInteger("scale.rounds", 3);
 

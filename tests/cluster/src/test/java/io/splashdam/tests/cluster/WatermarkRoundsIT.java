@@ -3,6 +3,7 @@ package io.splashdam.tests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * and the rounds of a wave run at the same time. Each loses a broker, an instance under load, and one during endInput.
  */
 class WatermarkRoundsIT extends ClusterFixture {
-    private static final int TOPOLOGIES = Integer.getInteger("watermarks.rounds", 100);
+    private static final int TOPOLOGIES = Integer.getInteger("watermarks.rounds", Soak.size(100));
     private static final int WAVE = Integer.getInteger("watermarks.wave", 5);
 
     private final List<WatermarkInstance> instances = new ArrayList<>();

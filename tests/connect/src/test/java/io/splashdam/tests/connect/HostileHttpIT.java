@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assumptions.assumeThatCode;
 
+import io.splashdam.broker.process.Soak;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -39,7 +40,7 @@ class HostileHttpIT extends WithPlugins {
     @Test
     @Tag("soak")
     void bystanderSurvivesAllAttacks() throws Exception {
-        attack("", Integer.getInteger("rounds", 10), 3_000);
+        attack("", Integer.getInteger("rounds", Soak.size(10)), 3_000);
     }
 
     private void attack(String names, int rounds, int randomRequests) throws Exception {

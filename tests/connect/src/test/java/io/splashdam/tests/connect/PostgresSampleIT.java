@@ -4,6 +4,7 @@ import static io.splashdam.tests.connect.Machine.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.jdbc.Postgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +45,8 @@ class PostgresSampleIT {
 
     @Test
     @Tag("soak")
-    void theTablesAreEqualAfterTenKills() throws Exception {
-        run(10, false);
+    void theTablesAreEqualAfterManyKills() throws Exception {
+        run(Soak.size(10, 2), false);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.DefaultHeap;
 import io.splashdam.broker.coordinator.transaction.ProducerIdResponse;
 import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.producer.SequenceCheck;
 import io.splashdam.broker.record.BatchView;
 import java.util.ArrayList;
@@ -144,7 +145,7 @@ class EarlyExpiryTest {
     @Tag("soak")
     void defaultHeapSufficesBeyondAllExpirationTimes() throws Exception {
         node = new ChurningNode(DefaultHeap.dividedBy(10));
-        for (int day = 0; day < Integer.getInteger("churn.days", 8); day++) {
+        for (int day = 0; day < Integer.getInteger("churn.days", Soak.size(8)); day++) {
             assertThat(node.commitOffset(ALICE, "once-" + day)).isEqualTo(NONE);
             assertThat(day < 6 || node.hasOffset("once-" + (day - 6))).isTrue();
             // The group is stopped from Friday to Monday.

@@ -1,5 +1,6 @@
 package io.splashdam.broker.simulation.cluster;
 
+import io.splashdam.broker.process.Soak;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -35,7 +36,7 @@ public final class ClusterSimulation {
 
     /** Runs the seeds that the properties {@code simulation.seed} and {@code simulation.seeds} name. */
     public void soak() {
-        run(Long.getLong("simulation.seed", 1_000), Integer.getInteger("simulation.seeds", 2_000));
+        run(Long.getLong("simulation.seed", 1_000), Integer.getInteger("simulation.seeds", Soak.size(2_000)));
     }
 
     /**

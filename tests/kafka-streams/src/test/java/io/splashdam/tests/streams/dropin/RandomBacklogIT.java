@@ -3,6 +3,7 @@ package io.splashdam.tests.streams.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;
@@ -106,7 +107,7 @@ class RandomBacklogIT {
     @Test
     @Tag("soak")
     void thousandsOfSeedsHaveTheSameResults() throws Exception {
-        compareSeeds(2000);
+        compareSeeds(Soak.size(2000));
     }
 
     private void compareSeeds(int defaultCount) throws Exception {

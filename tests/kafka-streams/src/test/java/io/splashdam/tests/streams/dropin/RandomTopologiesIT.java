@@ -2,6 +2,7 @@ package io.splashdam.tests.streams.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ class RandomTopologiesIT {
     @Test
     @Tag("soak")
     void thousandsOfSeedsHaveTheSameTranscripts() throws Exception {
-        compare(3000);
+        compare(Soak.size(3000));
     }
 
     @SuppressWarnings("unchecked")

@@ -2,6 +2,7 @@ package io.splashdam.tests.kafka.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.server.kill.BrokerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class KafkaStreamsExactlyOnceIT {
     private static final String INPUT = "streams-plaintext-input";
     private static final String OUTPUT = "streams-wordcount-output";
     private static final List<String> WORDS = List.of("all", "streams", "lead", "to");
-    private static final int KILLS = 10;
+    private static final int KILLS = Soak.size(10, 4);
     private static final int LINES_PER_ROUND = 2_000;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(180);
 
@@ -62,7 +63,7 @@ class KafkaStreamsExactlyOnceIT {
     }
 
     @Test
-    void wordsAreCountedExactlyOnceDespiteTenKills() throws Exception {
+    void wordsAreCountedExactlyOnceDespiteKills() throws Exception {
         port = BrokerProcess.freePort();
         startBroker();
         createTopics();
