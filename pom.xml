@@ -147,7 +147,7 @@
     <central.plugin.version>0.12.0</central.plugin.version>
 
     <!-- Flags for every JVM that runs our tests: natives without warnings on 24 and later, small memory. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} -Darchunit.resolveMissingDependenciesFromClassPath=${archunit.reads.libraries} ${module.test.args}</test.jvm.args>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} -Darchunit.resolveMissingDependenciesFromClassPath=${archunit.reads.libraries} -Dsoak.percent=${soak.percent} ${module.test.args}</test.jvm.args>
     <module.test.args/>
     <!-- Only rules about supertypes need more than the names of other classes. Reading them takes seconds. -->
     <archunit.reads.libraries>false</archunit.reads.libraries>
@@ -165,6 +165,8 @@
     <gpg.skip>true</gpg.skip>
     <excluded.groups>soak</excluded.groups>
     <included.groups/>
+    <!-- Tests with the tag scaled run in both profiles, here with their smallest size. -->
+    <soak.percent>0</soak.percent>
   </properties>
 
   <dependencyManagement>
@@ -537,7 +539,7 @@
     </profile>
     <profile>
       <id>soak</id>
-      <properties><excluded.groups/><included.groups>soak</included.groups><test.compiler.args/><waiting.test.forks>1</waiting.test.forks></properties>
+      <properties><excluded.groups/><included.groups>soak | scaled</included.groups><soak.percent>100</soak.percent><test.compiler.args/><waiting.test.forks>1</waiting.test.forks></properties>
       <modules>
         <module>tests/programs/kafka</module>
         <module>tests/programs/connect</module>

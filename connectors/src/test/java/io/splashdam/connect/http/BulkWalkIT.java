@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
@@ -19,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Writes random records to a server that fails at random, and restarts the connector from time to time. To repeat a
@@ -62,8 +65,13 @@ class BulkWalkIT {
         };
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Soak.size(60, 3));
+    }
+
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @MethodSource("seeds")
+    @Tag("scaled")
     void theDocumentsAreTheLastValuesOfTheirKeys(long seed) throws Exception {
         Random random = new Random(seed);
         boolean isDataStream = seed % 3 == 0;

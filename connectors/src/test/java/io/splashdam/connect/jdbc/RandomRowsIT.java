@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.streams.embedded.Embedded;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Drows.seed=N} repeats a run, {@code -Drows.rounds=N} makes it longer.
  */
 class RandomRowsIT {
-    private static final int ROUNDS = Integer.getInteger("rows.rounds", 8);
+    private static final int ROUNDS = Integer.getInteger("rows.rounds", Soak.size(80, 4));
     private static final long SEED = Long.getLong("rows.seed", System.nanoTime());
     private static final List<String> COLUMNS = List.of("id", "parent", "number", "real", "name", "changed", "bytes");
     private static final String REFUSED = "(number = 13 OR name = 'refused' OR parent = 0)";
@@ -32,6 +34,7 @@ class RandomRowsIT {
     private final Random random = new Random(SEED);
 
     @Test
+    @Tag("scaled")
     void whatGoesInComesOutOnceAndEqual(@TempDir Path temp) throws Exception {
         try (Postgres postgres = Postgres.start();
                 Splashdam splashdam = Splashdam.open(temp)) {

@@ -2,6 +2,7 @@ package io.splashdam.connect.kill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.InterceptedFileSystem;
 import io.splashdam.connect.Source;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * system chooses; {@code -Drotations.runs=N} sets their number.
  */
 class RandomRotationsTest {
-    private static final int RUNS = Integer.getInteger("rotations.runs", 12);
+    private static final int RUNS = Integer.getInteger("rotations.runs", Soak.size(120, 4));
     private static final int MAX_ROTATIONS = 60;
     private static final Long SEED = Long.getLong("rotations.seed");
 
@@ -32,6 +34,7 @@ class RandomRotationsTest {
     Path directory;
 
     @Test
+    @Tag("scaled")
     void eachLineComesOnceAndInOrder() throws IOException {
         long first = SEED == null ? 1 : SEED;
         for (long seed = first; seed < first + (SEED == null ? RUNS : 1); seed++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.streams.embedded.Embedded;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -25,9 +27,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Copies random records of another cluster and compares them, with restarts, new partitions and a topic that is deleted
@@ -123,8 +126,13 @@ class TopicWalkIT {
         return read;
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Soak.size(30, 1));
+    }
+
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
+    @Tag("scaled")
     void recordsComeOutAsTheyWentIn(long seed) throws Exception {
         Random random = new Random(seed);
         for (int i = 0; i < MAX_PARTITIONS; i++) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -143,6 +144,7 @@ class FindingsTest {
 
     /** The day has a quiet night, bursts, pauses of the JVM, restarts of the consumer, and a clock that is corrected. */
     @Test
+    @Tag("soak")
     void raisesNoAlarmInADay() {
         long seed = Long.getLong("seed", new Random().nextLong());
         Random random = new Random(seed);

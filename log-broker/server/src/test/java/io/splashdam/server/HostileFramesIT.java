@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.server.wire.SupportedApis;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 @Timeout(120)
 class HostileFramesIT {
-    private static final int FRAMES = 1_000;
+    private static final int FRAMES = Soak.size(10_000, 300);
     private static final List<Short> KEYS = SupportedApis.SINGLE_NODE.keys();
 
     private Splashdam splashdam;
@@ -85,6 +87,7 @@ class HostileFramesIT {
      * Uses a random seed. To repeat it: {@code mvn -pl log-broker/server -am verify -Dtest=HostileFramesIT -Dseed=N}.
      */
     @Test
+    @Tag("scaled")
     void randomFramesDoNotAffectOtherClients() {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("seed " + seed + ", again with: mvn -pl log-broker/server -am verify -Dtest=HostileFramesIT"

@@ -3,6 +3,7 @@ package io.splashdam.broker.compaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.compaction.CompactedLog.Written;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.producer.ProducerStates;
 import io.splashdam.broker.record.BatchView;
 import java.nio.ByteBuffer;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,10 +22,11 @@ import org.junit.jupiter.api.Test;
  * and transactional producers, and cleaning with little memory.
  */
 class CompactionTest {
-    private static final int SEEDS = 400;
+    private static final int SEEDS = Soak.size(4_000, 100);
     private static final long DELETE_RETENTION_MS = 300;
 
     @Test
+    @Tag("scaled")
     void exactlyTheNewestValueOfEachKeyIsKept() {
         long first = Long.getLong("compaction.seed", 1);
         int changed = 0;

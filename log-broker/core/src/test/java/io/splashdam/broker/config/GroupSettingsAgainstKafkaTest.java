@@ -3,6 +3,7 @@ package io.splashdam.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.process.Soak;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.group.GroupConfig;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -90,11 +92,12 @@ class GroupSettingsAgainstKafkaTest {
     }
 
     @Test
+    @Tag("scaled")
     void combinationsAreAcceptedOrRejectedAsByKafkaWithTheSameResult() {
         long seed = 7;
         SplittableRandom random = new SplittableRandom(seed);
         List<String> differences = new ArrayList<>();
-        for (int round = 0; round < 3_000; round++) {
+        for (int round = 0; round < Soak.size(30_000, 500); round++) {
             String type = round % 2 == 0 ? "consumer." : "streams.";
             Map<String, String> broker = randomBroker(type, random);
             Map<String, String> own = new HashMap<>();

@@ -11,19 +11,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(QuietLogging.class)
 class DefectDetectionTest {
     private static final int SEEDS = 100;
+    private static final int REQUIRED_DETECTIONS = Integer.getInteger("simulation.detections", 1);
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void anInjectedDefectIsDetected(InjectedDefect defect) {
         int found = 0;
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = 1; seed <= SEEDS && found < REQUIRED_DETECTIONS; seed++) {
             try {
                 new Simulation(seed, defect).run();
             } catch (IOException | RuntimeException | AssertionError e) {
                 found++;
             }
         }
-        System.out.println(defect + ": found by " + found + " of " + SEEDS + " seeds");
+        System.out.println(defect + ": found by " + found + " of at most " + SEEDS + " seeds");
         assertThat(found).isPositive();
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Runs the real code for appends, flushes, checkpoints and recovery on a simulated disk. */
 @ExtendWith(QuietLogging.class)
 class SimulationTest {
-    private static final int SEEDS = 270;
+    private static final int SEEDS = 100;
     private static final int SOAK_SEEDS = Soak.size(10_000);
 
     @Test

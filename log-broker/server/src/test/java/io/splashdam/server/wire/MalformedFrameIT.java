@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MalformedFrameIT {
@@ -83,6 +84,7 @@ class MalformedFrameIT {
 
     /** Kafka's own collection of keyed elements takes seconds for some of these keys, and minutes for others. */
     @Test
+    @Tag("soak")
     void collidingKeysAreDecodedQuickly() {
         int equal = (RequestDecoder.MAX_DECODED_BYTES - 1000) / 16;
         String[] colliding = {"AaAaAa", "AaAaBB", "AaBBAa", "BBAaAa", "BBBBBB"};

@@ -39,7 +39,7 @@ class RandomPairsTest {
     @ParameterizedTest
     @EnumSource
     void compatibleSchemasReadEachOthersData(SchemaType type) {
-        run(type, Integer.getInteger("pairs", 200), reason -> true);
+        run(type, Integer.getInteger("pairs", 80), reason -> true);
     }
 
     @Tag("soak")

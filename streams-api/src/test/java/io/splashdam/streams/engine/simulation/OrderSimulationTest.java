@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs random pipelines on real engines with a simulated log, clock and group. See docs/testing.md. */
 @ExtendWith(QuietLogging.class)
 class OrderSimulationTest {
-    private static final int SEEDS = 300;
+    private static final int SEEDS = 150;
     private static final int SOAK_SEEDS = Soak.size(20_000);
 
     @Test

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.memory.MemoryBackend;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -42,7 +44,7 @@ class CrashTest {
     private static final int LINES = 120;
 
     static long[] seeds() {
-        return new Random(7).longs(60).toArray();
+        return new Random(7).longs(Soak.size(600, 15)).toArray();
     }
 
     private static final class Crash extends RuntimeException {
@@ -63,6 +65,7 @@ class CrashTest {
     /** Repeat one: {@code mvn -pl streams-api -am test -Dtest=CrashTest}; the seed is in the test's name. */
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("scaled")
     void countsAndOutputsAreThoseOfARunWithoutCrashes(long seed) {
         Random random = new Random(seed);
         boolean isCaching = random.nextBoolean();

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.KeyValue;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,7 +44,7 @@ import org.junit.jupiter.api.Test;
  * other, and what is folded out of the table has what is left.
  */
 class TtlWalkTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = Soak.size(600, 20);
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 200;
     private static final int TTL_MS = 100;
@@ -70,6 +72,7 @@ class TtlWalkTest {
 
     /** Repeat one: {@code mvn -pl streams-api -am test -Dtest=TtlWalkTest}; the seed is in the message. */
     @Test
+    @Tag("scaled")
     void everyKeyEndsOnceAndAtItsTime() {
         for (long seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);

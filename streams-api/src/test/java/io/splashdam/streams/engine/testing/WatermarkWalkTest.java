@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -49,7 +51,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WatermarkWalkTest {
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 150;
-    private static final int SEEDS = 25;
+    private static final int SEEDS = Soak.size(250, 6);
     private static final int BOUND_MS = 40;
     private static final Duration SIZE = Duration.ofMillis(100);
     private static final Duration IDLE = Duration.ofSeconds(1);
@@ -150,6 +152,7 @@ class WatermarkWalkTest {
     /** Repeat one: {@code mvn -pl streams-api -am test -Dtest=WatermarkWalkTest}; the seed is in the message. */
     @ParameterizedTest
     @EnumSource(Kind.class)
+    @Tag("scaled")
     void anyInterleavingClosesTheSameWindowsOnce(Kind kind) {
         for (long seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);

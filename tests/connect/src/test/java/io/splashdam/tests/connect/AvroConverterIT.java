@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import io.splashdam.broker.Splashdam;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the Avro converter in the worker of a broker. */
@@ -15,6 +16,7 @@ class AvroConverterIT extends WithPlugins {
     private static final String AVRO = "value.converter=AvroConverter";
 
     @Test
+    @Tag("soak")
     void aRegistryThatIsAwayFailsTheTasksAndTheySkipNothing() throws Exception {
         var broker =
                 machine.start("broker --data data --listen 127.0.0.1:0 --connect 127.0.0.1:0 --schemas 127.0.0.1:0");

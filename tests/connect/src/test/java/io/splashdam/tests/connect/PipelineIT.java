@@ -55,6 +55,7 @@ class PipelineIT extends WithPlugins {
     }
 
     @Test
+    @Tag("soak")
     void aChangedSinkWritesNothingWithItsOldSettings() throws Exception {
         machine.write(
                 "p.properties",

@@ -39,11 +39,6 @@ class PostgresSampleIT {
     Path temp;
 
     @Test
-    void theTablesAreEqualAfterTwoKills() throws Exception {
-        run(2, false);
-    }
-
-    @Test
     @Tag("soak")
     void theTablesAreEqualAfterManyKills() throws Exception {
         run(Soak.size(10, 2), false);

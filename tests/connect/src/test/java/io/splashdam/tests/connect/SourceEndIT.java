@@ -68,6 +68,7 @@ class SourceEndIT extends WithPlugins {
     }
 
     @Test
+    @Tag("soak")
     void aQuietSourceEndsAndTheNextRunContinuesIt() throws Exception {
         machine.start(TO_THE_END).awaitExit(0);
         assertThat(machine.lines("lines")).containsExactly("from 0: 10", "from 10: 10");

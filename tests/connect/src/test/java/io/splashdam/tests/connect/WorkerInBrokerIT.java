@@ -34,6 +34,7 @@ class WorkerInBrokerIT extends WithPlugins {
     }
 
     @Test
+    @Tag("soak")
     void connectorsAreAppliedCompletelyOrNotAtAll() throws Exception {
         machine.environment.put("SECRET", "hunter2");
         var broker = machine.start(BROKER);
@@ -114,6 +115,7 @@ class WorkerInBrokerIT extends WithPlugins {
     }
 
     @Test
+    @Tag("soak")
     void pluginsThatExitOrHangLoseNothingAndTheNextStartWaitsForNoTimeout() throws Exception {
         var broker = machine.start(BROKER);
         command(0, "connectors --connect " + broker.field("connect") + " --apply " + source() + " " + sink());

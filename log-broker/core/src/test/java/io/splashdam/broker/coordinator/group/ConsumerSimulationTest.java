@@ -2,15 +2,18 @@ package io.splashdam.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@link ConsumerSimulation} with several random seeds. {@code -Dseeds=} sets their number. */
 class ConsumerSimulationTest {
     private static final long FIRST_SEED = Long.getLong("seed", 1);
-    private static final int SEEDS = Integer.getInteger("seeds", 25);
+    private static final int SEEDS = Integer.getInteger("seeds", Soak.size(250, 10));
     private static final int STEPS = 400;
 
     @Test
+    @Tag("scaled")
     void theInvariantsHoldUnderRandomSteps() {
         int converged = 0;
         int fenced = 0;

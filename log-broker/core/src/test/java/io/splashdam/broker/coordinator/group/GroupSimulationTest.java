@@ -2,11 +2,13 @@ package io.splashdam.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GroupSimulationTest {
     private static final long FIRST_SEED = Long.getLong("seed", 1);
-    private static final int SEEDS = Integer.getInteger("seeds", 40);
+    private static final int SEEDS = Integer.getInteger("seeds", Soak.size(400, 10));
     private static final int STEPS = Integer.getInteger("steps", 2_000);
 
     /**
@@ -14,6 +16,7 @@ class GroupSimulationTest {
      * -Dseeds=1"}.
      */
     @Test
+    @Tag("scaled")
     void theInvariantsHoldUnderRandomSteps() {
         int stable = 0;
         int committed = 0;

@@ -15,6 +15,7 @@ import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest.OffsetKe
 import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.log.disk.DiskSpace;
 import io.splashdam.broker.log.disk.MemoryDisk;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.simulation.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +25,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Idle groups leave the heap, on a broker with a fiftieth of the default heap, where about 300 fit (ADR 112). */
 class GroupSwapTest {
@@ -286,9 +289,14 @@ class GroupSwapTest {
         node.restart();
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Soak.size(30, 1));
+    }
+
     /** The same requests go to a node that has room for all groups. Responses and logs must be equal. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
+    @Tag("scaled")
     void clientsCannotTellWhetherGroupsAreSwapped(long seed) throws Exception {
         ChurningNode roomy = new ChurningNode(DefaultHeap.dividedBy(1));
         Random random = new Random(seed);

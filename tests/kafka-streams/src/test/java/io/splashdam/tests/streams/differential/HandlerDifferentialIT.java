@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares the error handlers of both frameworks when some records cannot be read, processed or written: outputs, dead
  * letters and their headers (KIP-1033, KIP-1034).
  */
+@Tag("scaled")
 class HandlerDifferentialIT {
     // A word that occurs in about a quarter of the records.
     private static final String POISON = "c1";

@@ -2,6 +2,7 @@ package io.splashdam.tests.streams.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.runtime.Exchange;
 import java.io.IOException;
@@ -24,7 +25,8 @@ import java.util.TreeMap;
  * number of runs.
  */
 public final class Oracle {
-    private static final int USUAL_RUNS = 3;
+    /** Every third run is repeated with several partitions. */
+    private static final int PARTITIONED_EVERY = 3;
 
     private Oracle() {}
 
@@ -47,10 +49,10 @@ public final class Oracle {
             return;
         }
         Random seeds = new Random(of.name().hashCode());
-        for (int i = 0; i < Integer.getInteger("oracle.runs", USUAL_RUNS); i++) {
+        for (int i = 0; i < Integer.getInteger("oracle.runs", Soak.size(30)); i++) {
             long seed = seeds.nextLong();
             compareOutputs(of, seed);
-            if (i % USUAL_RUNS == 0) {
+            if (i % PARTITIONED_EVERY == 0) {
                 comparePartitions(of, seed);
             }
         }

@@ -14,12 +14,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Compares user-defined processors with those of Kafka Streams: time, punctuation, stores, headers and record metadata.
  */
+@Tag("scaled")
 class ProcessorDifferentialIT {
     private static final org.apache.kafka.common.serialization.Serde<Long> LONG =
             org.apache.kafka.common.serialization.Serdes.Long();

@@ -3,10 +3,12 @@ package io.splashdam.tests.streams.differential;
 import io.splashdam.streams.kstream.JoinWindows;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares joins of streams whose keys have been changed with those of Kafka Streams. */
+@Tag("scaled")
 class RepartitionedJoinDifferentialIT {
     /** Records without a key may go to any partition and advance its stream time, so that windows could end at any time. */
     private static final Duration NEVER_ENDING = Duration.ofDays(365);

@@ -3,10 +3,12 @@ package io.splashdam.tests.streams.differential;
 import static java.time.Duration.ofMillis;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares sliding windows with those of Kafka Streams, including windows that would begin before 1970. */
+@Tag("scaled")
 class SlidingWindowDifferentialIT {
     private static final Inputs SPREAD = Inputs.USUAL.withTimes(60, 300).withSteps(250);
 

@@ -1,6 +1,7 @@
 package io.splashdam.tests.streams.differential;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -8,6 +9,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares sources and sinks with those of Kafka Streams: timestamp extractors, topics with several sources, and
  * dynamic topics and partitions.
  */
+@Tag("scaled")
 class SourceSinkDifferentialIT {
     private static final class Theirs0
             implements org.apache.kafka.streams.processor.TopicNameExtractor<String, String> {

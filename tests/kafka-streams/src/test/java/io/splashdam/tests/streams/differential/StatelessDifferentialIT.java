@@ -2,10 +2,12 @@ package io.splashdam.tests.streams.differential;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares stateless operators with those of Kafka Streams. */
+@Tag("scaled")
 class StatelessDifferentialIT {
     static Stream<Case> cases() {
         return Stream.of(

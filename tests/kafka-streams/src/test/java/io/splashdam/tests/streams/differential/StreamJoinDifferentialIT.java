@@ -3,6 +3,7 @@ package io.splashdam.tests.streams.differential;
 import static java.time.Duration.ofMillis;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares joins of two streams with those of Kafka Streams. This includes the time at which left and outer joins
  * forward results without a match.
  */
+@Tag("scaled")
 class StreamJoinDifferentialIT {
     private static final Inputs SPREAD =
             Inputs.USUAL.withTimes(40, 250).withSteps(300).withWallClock(3_000);

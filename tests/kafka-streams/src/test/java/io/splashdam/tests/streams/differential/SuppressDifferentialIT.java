@@ -3,6 +3,7 @@ package io.splashdam.tests.streams.differential;
 import static java.time.Duration.ofMillis;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares suppressed results with those of Kafka Streams, including the time and the order in which they are
  * forwarded.
  */
+@Tag("scaled")
 class SuppressDifferentialIT {
     private static final Inputs SPREAD = Inputs.USUAL.withTimes(50, 300).withSteps(250);
 

@@ -3,10 +3,12 @@ package io.splashdam.tests.streams.differential;
 import io.splashdam.streams.KeyValue;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares tables and aggregations with those of Kafka Streams. */
+@Tag("scaled")
 class TableDifferentialIT {
     private static final org.apache.kafka.common.serialization.Serde<Long> LONG =
             org.apache.kafka.common.serialization.Serdes.Long();

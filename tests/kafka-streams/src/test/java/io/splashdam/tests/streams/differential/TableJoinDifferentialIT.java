@@ -1,10 +1,12 @@
 package io.splashdam.tests.streams.differential;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares joins with tables, of streams and of tables, with those of Kafka Streams. */
+@Tag("scaled")
 class TableJoinDifferentialIT {
     private static final Inputs MANY = Inputs.USUAL.withSteps(250);
 

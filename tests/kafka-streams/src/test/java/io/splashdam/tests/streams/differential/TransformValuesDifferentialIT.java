@@ -5,10 +5,12 @@ import io.splashdam.streams.state.Stores;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares {@code transformValues} with that of Kafka Streams, including the stores that the transformers use. */
+@Tag("scaled")
 class TransformValuesDifferentialIT {
     private static final org.apache.kafka.common.serialization.Serde<String> STRING =
             org.apache.kafka.common.serialization.Serdes.String();

@@ -8,6 +8,7 @@ import io.splashdam.streams.state.VersionedRecord;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares versioned stores with those of Kafka Streams: the results of puts, queries of earlier versions, and versions
  * that are too old.
  */
+@Tag("scaled")
 class VersionedStoreDifferentialIT {
     private static final org.apache.kafka.common.serialization.Serde<String> STRING =
             org.apache.kafka.common.serialization.Serdes.String();

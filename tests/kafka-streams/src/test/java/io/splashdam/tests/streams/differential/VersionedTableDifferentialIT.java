@@ -8,10 +8,12 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.state.KeyValueStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the effect of versioned tables on downstream operators (KIP-914) with Kafka Streams. */
+@Tag("scaled")
 class VersionedTableDifferentialIT {
     private static final org.apache.kafka.common.serialization.Serde<Long> LONG =
             org.apache.kafka.common.serialization.Serdes.Long();

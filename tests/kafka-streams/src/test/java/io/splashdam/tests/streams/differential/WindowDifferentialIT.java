@@ -3,11 +3,13 @@ package io.splashdam.tests.streams.differential;
 import static java.time.Duration.ofMillis;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares windowed aggregations with those of Kafka Streams: late records, records out of order, nulls and gaps. */
+@Tag("scaled")
 class WindowDifferentialIT {
     /**
      * Longer than a run. Stores of Kafka Streams delete entries before the end of their retention time, in contrast to

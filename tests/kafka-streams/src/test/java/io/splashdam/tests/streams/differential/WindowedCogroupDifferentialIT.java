@@ -1,10 +1,12 @@
 package io.splashdam.tests.streams.differential;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares windowed {@code cogroup} aggregations with those of Kafka Streams. */
+@Tag("scaled")
 class WindowedCogroupDifferentialIT {
     static Stream<Case> cases() {
         return Stream.of(

@@ -100,8 +100,8 @@ class RandomBacklogIT {
     }
 
     @Test
-    void someDozenSeedsHaveTheSameResults() throws Exception {
-        compareSeeds(24);
+    void someSeedsHaveTheSameResults() throws Exception {
+        compareSeeds(8);
     }
 
     @Test

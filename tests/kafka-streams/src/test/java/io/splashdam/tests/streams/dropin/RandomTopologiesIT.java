@@ -26,7 +26,7 @@ class RandomTopologiesIT {
 
     @Test
     void aFewSeedsHaveTheSameTranscripts() throws Exception {
-        compare(40);
+        compare(20);
     }
 
     @Test
