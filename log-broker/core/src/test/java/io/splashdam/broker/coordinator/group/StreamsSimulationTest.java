@@ -3,7 +3,6 @@ package io.splashdam.broker.coordinator.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.coordinator.group.streams.StreamsStatus;
-import io.splashdam.broker.process.Soak;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -23,7 +22,7 @@ class StreamsSimulationTest {
     @Test
     @Tag("soak")
     void manySeedsReachEveryStatusAndError() {
-        Map<String, Integer> seen = run(Integer.getInteger("seeds", Soak.size(100, 4)));
+        Map<String, Integer> seen = run(Integer.getInteger("seeds", 100));
         assertThat(seen.keySet())
                 .containsAll(
                         Stream.of(StreamsStatus.Code.values()).map(Enum::name).toList());
