@@ -1,6 +1,6 @@
 package io.splashdam.app;
 
-import io.splashdam.server.api.LogLevels;
+import io.splashdam.server.api.config.LogLevels;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

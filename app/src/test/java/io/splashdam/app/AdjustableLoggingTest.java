@@ -2,7 +2,7 @@ package io.splashdam.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.server.api.LogLevels;
+import io.splashdam.server.api.config.LogLevels;
 import org.junit.jupiter.api.Test;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;

@@ -1,5 +1,7 @@
 package io.splashdam.server;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -72,6 +74,13 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("api", "login", "peer")
             .whereLayer("net")
             .mayOnlyBeAccessedByLayers("wire", "api", "console", "server", "peer", "login");
+
+    /** The router uses the areas, and the areas share only the package request. */
+    @ArchTest
+    static final ArchRule areasOfTheApiAreIndependent = slices().matching("io.splashdam.server.api.(*)..")
+            .should()
+            .notDependOnEachOther()
+            .ignoreDependency(alwaysTrue(), resideInAPackage("io.splashdam.server.api.request"));
 
     @ArchTest
     static final ArchRule noCircles =

@@ -6,14 +6,28 @@ import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.Node;
 import io.splashdam.broker.config.DynamicBrokerConfig;
-import io.splashdam.broker.controller.Controller;
-import io.splashdam.broker.controller.Topics;
-import io.splashdam.broker.coordinator.group.GroupAdmin;
-import io.splashdam.broker.coordinator.group.GroupCoordinator;
-import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.quota.ClientQuotas;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.telemetry.RemoteReports;
+import io.splashdam.server.api.cluster.ClusterApis;
+import io.splashdam.server.api.config.ConfigApis;
+import io.splashdam.server.api.group.GroupApis;
+import io.splashdam.server.api.record.Fetch;
+import io.splashdam.server.api.record.FetchSessions;
+import io.splashdam.server.api.record.FetchSources;
+import io.splashdam.server.api.record.Produce;
+import io.splashdam.server.api.record.RecordApis;
+import io.splashdam.server.api.request.AdvertisedListener;
+import io.splashdam.server.api.request.ClientSession;
+import io.splashdam.server.api.request.PartitionLookup;
+import io.splashdam.server.api.request.RequestContext;
+import io.splashdam.server.api.request.RequestHandler;
+import io.splashdam.server.api.request.RequestThrottle;
+import io.splashdam.server.api.request.RequestTimer;
+import io.splashdam.server.api.request.Routes;
+import io.splashdam.server.api.security.SecurityApis;
+import io.splashdam.server.api.topic.TopicApis;
+import io.splashdam.server.api.transaction.TransactionApis;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.FrameHandler;
@@ -32,58 +46,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
-import org.apache.kafka.common.message.AlterClientQuotasRequestData;
-import org.apache.kafka.common.message.AlterConfigsRequestData;
-import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
-import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
-import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
-import org.apache.kafka.common.message.CreateAclsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.DeleteAclsRequestData;
-import org.apache.kafka.common.message.DeleteGroupsRequestData;
-import org.apache.kafka.common.message.DeleteRecordsRequestData;
-import org.apache.kafka.common.message.DeleteTopicsRequestData;
-import org.apache.kafka.common.message.DescribeAclsRequestData;
-import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
-import org.apache.kafka.common.message.DescribeConfigsRequestData;
-import org.apache.kafka.common.message.DescribeGroupsRequestData;
-import org.apache.kafka.common.message.DescribeLogDirsRequestData;
-import org.apache.kafka.common.message.DescribeProducersRequestData;
-import org.apache.kafka.common.message.DescribeQuorumRequestData;
-import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
-import org.apache.kafka.common.message.DescribeTransactionsRequestData;
-import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
-import org.apache.kafka.common.message.ElectLeadersRequestData;
-import org.apache.kafka.common.message.EndTxnRequestData;
-import org.apache.kafka.common.message.FindCoordinatorRequestData;
-import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
-import org.apache.kafka.common.message.HeartbeatRequestData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
-import org.apache.kafka.common.message.InitProducerIdRequestData;
-import org.apache.kafka.common.message.JoinGroupRequestData;
-import org.apache.kafka.common.message.LeaveGroupRequestData;
-import org.apache.kafka.common.message.ListConfigResourcesRequestData;
-import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
-import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetDeleteRequestData;
-import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
-import org.apache.kafka.common.message.PushTelemetryRequestData;
-import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
-import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
-import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
-import org.apache.kafka.common.message.SyncGroupRequestData;
-import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
-import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -99,7 +65,6 @@ public final class ApiRouter implements FrameHandler {
     /** JoinGroup and SyncGroup, whose responses wait for other members of the group. */
     private static final Set<Short> WAITS_FOR_GROUP = Set.of((short) 11, (short) 14);
 
-    private final Supplier<ClusterImage> images;
     private final AdvertisedListener listener;
     private final PartitionLookup lookup;
     private final Authorizer authorizer;
@@ -132,7 +97,7 @@ public final class ApiRouter implements FrameHandler {
         this.watch = watch;
         DynamicBrokerConfig config = broker.dynamicConfig();
         authorizer = broker.authorizer();
-        images = broker::image;
+        Supplier<ClusterImage> images = broker::image;
         listener = new AdvertisedListener(listenerName, node, images, broker.controlPlane());
         lookup = new PartitionLookup(images, broker.partitions(), broker.controlPlane(), config);
         apis = broker.image().isCluster() ? SupportedApis.ALL : SupportedApis.SINGLE_NODE;
@@ -144,150 +109,14 @@ public final class ApiRouter implements FrameHandler {
                 broker.clock());
         sharedThreads = new SharedThreads(broker);
         reports = broker.remoteReports();
-        routePartitions(broker);
-        routeTopics(broker);
-        routeGroups(broker);
-        routeTransactions(broker);
-        routeConfigs(broker);
-        routeSecurity(broker);
-        routeCluster(broker);
-        routeReports(broker);
-        // Last, because it replaces the routes of a single node.
-        routeToControllers(broker);
-    }
-
-    private void routePartitions(Broker broker) {
-        var pages =
-                broker.controlPlane() == null ? null : new StateChangePages(broker.directory(), broker.maintenance());
-        route(2, ListOffsetsRequestData.class, new ListOffsets(lookup));
-        route(
-                21,
-                DeleteRecordsRequestData.class,
-                new DeleteRecords(
-                        lookup, broker.ring(), broker.directory(), broker.maintenance(), broker.dynamicConfig()));
-        route(23, OffsetForLeaderEpochRequestData.class, new OffsetForLeaderEpoch(lookup));
-        if (broker.controlPlane() != null) {
-            var moves = new AlterReplicaLogDirs(images, broker.partitions(), broker.directory());
-            route(34, AlterReplicaLogDirsRequestData.class, moves);
-        }
-        route(
-                35,
-                DescribeLogDirsRequestData.class,
-                new DescribeLogDirs(images, broker.partitions(), broker.directory(), pages, broker.site()));
-        route(
-                61,
-                DescribeProducersRequestData.class,
-                new DescribeProducers(images, broker.partitions(), broker.ring()));
-    }
-
-    private void routeTopics(Broker broker) {
-        Topics topics = broker.topics();
-        DynamicBrokerConfig config = broker.dynamicConfig();
-        route(3, MetadataRequestData.class, new Metadata(listener, images, topics, config));
-        route(19, CreateTopicsRequestData.class, new CreateTopics(images, topics, config));
-        route(20, DeleteTopicsRequestData.class, new DeleteTopics(images, topics, config));
-        route(37, CreatePartitionsRequestData.class, new CreatePartitions(images, topics));
-        route(75, DescribeTopicPartitionsRequestData.class, new DescribeTopicPartitions(listener, config));
-    }
-
-    private void routeGroups(Broker broker) {
-        GroupCoordinator groups = broker.groups();
-        GroupAdmin admin = broker.groups().admin();
-        Topics topics = broker.topics();
-        var topicCreation = new StreamsTopicCreation(topics);
-        route(8, OffsetCommitRequestData.class, new OffsetCommit(images, groups));
-        route(9, OffsetFetchRequestData.class, new OffsetFetch(lookup, groups));
-        route(
-                10,
-                FindCoordinatorRequestData.class,
-                new FindCoordinator(listener, images, topics, groups, broker.transactions()));
-        route(11, JoinGroupRequestData.class, new JoinGroup(groups));
-        route(12, HeartbeatRequestData.class, new Heartbeat(groups));
-        route(13, LeaveGroupRequestData.class, new LeaveGroup(groups));
-        route(14, SyncGroupRequestData.class, new SyncGroup(groups));
-        route(15, DescribeGroupsRequestData.class, new DescribeGroups(admin));
-        route(16, ListGroupsRequestData.class, new ListGroups(admin));
-        route(42, DeleteGroupsRequestData.class, new DeleteGroups(admin));
-        route(47, OffsetDeleteRequestData.class, new OffsetDelete(images, groups));
-        route(68, ConsumerGroupHeartbeatRequestData.class, new ConsumerGroupHeartbeat(groups));
-        route(69, ConsumerGroupDescribeRequestData.class, new ConsumerGroupDescribe(images, admin));
-        route(
-                88,
-                StreamsGroupHeartbeatRequestData.class,
-                new StreamsGroupHeartbeat(images, groups, topicCreation, reports));
-        route(
-                89,
-                StreamsGroupDescribeRequestData.class,
-                new StreamsGroupDescribe(images, admin, reports.descriptions()));
-    }
-
-    private void routeTransactions(Broker broker) {
-        TransactionCoordinator transactions = broker.transactions();
-        Topics topics = broker.topics();
-        route(22, InitProducerIdRequestData.class, new InitProducerId(broker.controller(), transactions));
-        route(24, AddPartitionsToTxnRequestData.class, new AddPartitionsToTxn(images, transactions));
-        route(25, AddOffsetsToTxnRequestData.class, new AddOffsetsToTxn(topics, broker.groups(), transactions));
-        route(26, EndTxnRequestData.class, new EndTxn(transactions));
-        route(27, WriteTxnMarkersRequestData.class, new WriteTxnMarkers(broker.markers()));
-        route(28, TxnOffsetCommitRequestData.class, new TxnOffsetCommit(images, topics, broker.verifier()));
-        route(65, DescribeTransactionsRequestData.class, new DescribeTransactions(transactions));
-        route(66, ListTransactionsRequestData.class, new ListTransactions(transactions, broker.clock()));
-    }
-
-    private void routeConfigs(Broker broker) {
-        var changes = new ConfigChanges(
-                broker.topics(),
-                broker.brokers(),
-                broker.groupSettings(),
-                broker.image().nodeId());
-        route(32, DescribeConfigsRequestData.class, new DescribeConfigs(listener, images, broker.dynamicConfig()));
-        route(33, AlterConfigsRequestData.class, new AlterConfigs(changes));
-        route(44, IncrementalAlterConfigsRequestData.class, new IncrementalAlterConfigs(changes));
-        route(74, ListConfigResourcesRequestData.class, new ListConfigResources(listener, images));
-    }
-
-    private void routeSecurity(Broker broker) {
-        Controller controller = broker.controller();
-        route(17, ApiMessage.class, new UnexpectedSasl());
-        route(29, DescribeAclsRequestData.class, new DescribeAcls(images, authorizer));
-        route(30, CreateAclsRequestData.class, new CreateAcls(broker.securityChanges(), authorizer));
-        route(31, DeleteAclsRequestData.class, new DeleteAcls(controller, authorizer));
-        route(36, ApiMessage.class, new UnexpectedSasl());
-        route(48, DescribeClientQuotasRequestData.class, new DescribeClientQuotas(images));
-        route(49, AlterClientQuotasRequestData.class, new AlterClientQuotas(broker.securityChanges()));
-        route(50, DescribeUserScramCredentialsRequestData.class, new DescribeUserScramCredentials(images));
-        route(51, AlterUserScramCredentialsRequestData.class, new AlterUserScramCredentials(broker.securityChanges()));
-    }
-
-    private void routeCluster(Broker broker) {
-        Controller controller = broker.controller();
-        route(18, ApiVersionsRequestData.class, new ApiVersions(images, apis, reports));
-        route(43, ElectLeadersRequestData.class, new ElectLeaders(images));
-        route(45, ApiMessage.class, new Reassignments(images));
-        route(46, ApiMessage.class, new Reassignments(images));
-        route(55, DescribeQuorumRequestData.class, new DescribeQuorum(listener, images, controller, broker.clock()));
-        route(57, UpdateFeaturesRequestData.class, new UpdateFeatures(images, controller));
-        route(60, DescribeClusterRequestData.class, new DescribeCluster(listener, broker.clock()));
-    }
-
-    private void routeReports(Broker broker) {
-        route(
-                GetTelemetrySubscriptions.KEY,
-                GetTelemetrySubscriptionsRequestData.class,
-                new GetTelemetrySubscriptions(reports));
-        route(PushTelemetry.KEY, PushTelemetryRequestData.class, new PushTelemetry(reports));
-        route(
-                93,
-                StreamsGroupTopologyDescriptionUpdateRequestData.class,
-                new StreamsGroupTopologyDescriptionUpdate(broker.groups().admin(), reports));
-    }
-
-    private void routeToControllers(Broker broker) {
-        var controlPlane = broker.controlPlane();
-        if (controlPlane != null) {
-            ForwardedApi forwarded = new ForwardedApi(controlPlane::forward);
-            ForwardedApi.KEYS.forEach(key -> route(key, ApiMessage.class, forwarded));
-        }
+        Routes table = this::route;
+        RecordApis.addTo(table, broker, lookup);
+        TopicApis.addTo(table, broker, listener);
+        GroupApis.addTo(table, broker, listener, lookup);
+        TransactionApis.addTo(table, broker);
+        ConfigApis.addTo(table, broker, listener);
+        SecurityApis.addTo(table, broker);
+        ClusterApis.addTo(table, broker, listener, apis);
     }
 
     private <Q extends ApiMessage> void route(int key, Class<Q> request, RequestHandler<Q> requestHandler) {

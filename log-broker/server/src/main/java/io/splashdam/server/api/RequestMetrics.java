@@ -6,6 +6,7 @@ import io.splashdam.broker.observe.Histogram;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricPage.Family;
 import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.server.api.request.RequestListener;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.wire.RequestHeader;
 import java.util.Map;

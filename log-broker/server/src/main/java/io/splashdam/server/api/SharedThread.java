@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.server.api.request.Futures;
 import io.splashdam.server.net.Connection;
 import java.util.HashMap;
 import java.util.Iterator;

@@ -2,6 +2,7 @@ package io.splashdam.server.api;
 
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.server.api.request.RequestListener;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.wire.RequestHeader;
 

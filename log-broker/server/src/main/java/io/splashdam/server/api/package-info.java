@@ -1,6 +1,6 @@
 /**
- * Implements Kafka's APIs, one file for each. A class receives a decoded request and returns the response. {@link
- * io.splashdam.server.api.ApiRouter} lists all APIs, and passes each class the components that it uses.
+ * Passes each request to the class that implements its API. The subpackages have one file for each of Kafka's APIs. Such a
+ * class receives a decoded request and returns the response. Each area lists its APIs in one class, such as {@code GroupApis}.
  *
  * <pre>
  *   net ─frame─► ApiRouter ─► Produce ─────────► ring        responses are sent through the connection,
@@ -10,8 +10,7 @@
  * </pre>
  *
  * <p>The classes run on the connection's event loop and never block: slow operations complete their response later.
- * State: each waiting request has an object of its own ({@link ProduceInFlight}, {@link DelayedFetch}), and {@link
- * FetchSessions} holds the fetch sessions. All other state is in the core module.
+ * They keep only waiting requests and the sessions of clients. All other state is in the core module.
  */
 @NullMarked
 package io.splashdam.server.api;
