@@ -1,5 +1,6 @@
 package io.splashdam.server.fuzz;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.server.RawClient;
 import io.splashdam.server.fuzz.HostileFrames.Style;
 import java.io.DataInputStream;
@@ -64,9 +65,11 @@ public final class HostileClient {
         var frames = new HostileFrames(api, version, topicId);
         for (String array : frames.arrays()) {
             for (Style style : array.contains("tagged") ? List.of(Style.DISTINCT) : List.of(Style.values())) {
-                attack(
-                        "%s v%d %s %s as %s".formatted(api.name, version, array, style, user),
-                        () -> ask(user, frames.largest(array, style)));
+                String name = "%s v%d %s %s as %s".formatted(api.name, version, array, style, user);
+                // There are about a thousand of these attacks. A run that selects none by name takes its share of them.
+                if (!selected.pattern().isEmpty() || Math.floorMod(name.hashCode(), 100) < Soak.size(100)) {
+                    attack(name, () -> ask(user, frames.largest(array, style)));
+                }
             }
         }
     }
