@@ -1,15 +1,20 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import io.splashdam.streams.state.ReadOnlySessionStore;
 import io.splashdam.streams.state.ReadOnlyWindowStore;
+import java.util.function.Function;
 
 /** Finds the stores of an instance by their names, and gives them the codecs of the topology. Thread-safe. */
 public final class AppQueries {
@@ -48,7 +53,28 @@ public final class AppQueries {
     /** Returns a store of any kind with its codecs, like {@link #store}. */
     public AskedStore asked(String name) {
         long windowSizeMs = topology.storeSerdes(name).windowSizeMs();
-        return new AskedStore(name, app.started().owner(name), keyCodec(name), valueCodec(name), windowSizeMs);
+        return new AskedStore(name, owner(name), keyCodec(name), valueCodec(name), windowSizeMs);
+    }
+
+    /**
+     * Returns the object that runs queries on a store.
+     *
+     * @throws IllegalArgumentException if there is no such store
+     */
+    private StoreOwner owner(String name) {
+        AppThreads threads = app.started();
+        TaskPlan ready = threads.planned();
+        SharedStore shared = threads.globalStore(name);
+        if (shared != null) {
+            return new GlobalStoreOwner(shared);
+        }
+        for (SubTopology part : threads.topology().subTopologies()) {
+            if (part.stores().stream().anyMatch(store -> store.name().equals(name))) {
+                return new TaskStoreOwner(
+                        threads, name, part.id(), ready.partitions().getOrDefault(part.id(), 0));
+            }
+        }
+        throw new IllegalArgumentException("There is no store " + name);
     }
 
     private Codec<?> keyCodec(String store) {
@@ -72,5 +98,18 @@ public final class AppQueries {
     /** Returns the users who may query the stores of an application over HTTP. */
     public static HttpUsers readers(AppSettings config, LogClient log) {
         return config.isOn("state.server.login.required") ? log.readersOf(config.applicationId()) : HttpUsers.EVERYONE;
+    }
+
+    /** Runs queries on a global store, which has one partition and can be read by any thread. */
+    private record GlobalStoreOwner(SharedStore store) implements StoreOwner {
+        @Override
+        public int partitions() {
+            return 1;
+        }
+
+        @Override
+        public <R> R ask(int partition, Function<RawStore, R> query) {
+            return store.read(query);
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.changes.ChangeCheck;
@@ -19,10 +18,10 @@ import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.StreamsRebalancingException;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
+import io.splashdam.streams.processor.TaskId;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,7 +29,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -231,6 +229,18 @@ public final class AppThreads {
         }
         return threads.stream().mapToInt(thread -> thread.taskIds().size()).sum()
                 >= planned().taskCount();
+    }
+
+    /** Returns true if the instance shares its tasks with the other members of a group. Thread-safe. */
+    boolean isInGroup() {
+        return members != null;
+    }
+
+    /** Returns the address of the other member of the group that runs a task, or null. Thread-safe. */
+    @Nullable
+    String otherServer(TaskId task) {
+        Members sharing = members;
+        return sharing == null ? null : sharing.otherServer(task);
     }
 
     /** Creates another thread without starting it. Returns null if the threads are not members of a group. */
@@ -444,40 +454,6 @@ public final class AppThreads {
         }
         if (directory != null) {
             directory.close();
-        }
-    }
-
-    /**
-     * Returns the object that runs queries on a store.
-     *
-     * @throws IllegalArgumentException if there is no such store
-     */
-    StoreOwner owner(String name) {
-        TaskPlan ready = planned();
-        GlobalStores all = globals;
-        SharedStore shared = all == null ? null : all.store(name);
-        if (shared != null) {
-            return new GlobalStoreOwner(shared);
-        }
-        for (SubTopology part : topology.subTopologies()) {
-            if (part.stores().stream().anyMatch(store -> store.name().equals(name))) {
-                return new TaskStoreOwner(
-                        threads, members, name, part.id(), ready.partitions().getOrDefault(part.id(), 0));
-            }
-        }
-        throw new IllegalArgumentException("There is no store " + name);
-    }
-
-    /** Runs queries on a global store, which has one partition and can be read by any thread. */
-    private record GlobalStoreOwner(SharedStore store) implements StoreOwner {
-        @Override
-        public int partitions() {
-            return 1;
-        }
-
-        @Override
-        public <R> R ask(int partition, Function<RawStore, R> query) {
-            return store.read(query);
         }
     }
 }

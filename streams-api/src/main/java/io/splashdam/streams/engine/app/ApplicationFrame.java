@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** Finds the place in the application's own code at which a thread is. */
 final class ApplicationFrame {
     // The packages are taken from classes, because the artifact that replaces Kafka Streams has other names for them.
-    private static final String ENGINE = ApplicationFrame.class.getPackageName().replaceFirst("app$", "");
+    private static final String ENGINE = ApplicationFrame.class.getPackageName().replaceFirst("[a-z]+$", "");
     private static final String OWN = ENGINE.replaceFirst("(streams[.])?engine[.]$", "");
     private static final String API = KeyValue.class.getPackageName() + ".";
 

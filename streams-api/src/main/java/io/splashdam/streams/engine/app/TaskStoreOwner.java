@@ -4,31 +4,25 @@ import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.processor.TaskId;
-import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the partitions of a store among the running tasks of this instance. Thread-safe.
- *
- * @param members null if the instance does not share its tasks with others
- */
-record TaskStoreOwner(
-        List<StreamThread> threads, @Nullable Members members, String store, int subTopology, int partitions)
-        implements StoreOwner {
+/** Finds the partitions of a store among the running tasks of this instance. Thread-safe. */
+record TaskStoreOwner(AppThreads app, String store, int subTopology, int partitions) implements StoreOwner {
     @Override
     public boolean has(int partition) {
-        return members == null || threads.stream().anyMatch(thread -> thread.runs(new TaskId(subTopology, partition)));
+        return !app.isInGroup()
+                || app.threads().stream().anyMatch(thread -> thread.runs(new TaskId(subTopology, partition)));
     }
 
     @Override
     public @Nullable String server(int partition) {
-        return members == null ? null : members.otherServer(new TaskId(subTopology, partition));
+        return app.otherServer(new TaskId(subTopology, partition));
     }
 
     @Override
     public <R> R ask(int partition, Function<RawStore, R> query) {
-        for (StreamThread thread : threads) {
+        for (StreamThread thread : app.threads()) {
             RawStore found = thread.store(store, partition);
             if (found != null && found.isOpen()) {
                 return new ActivePartition(thread, found, partition, partitions).read(query);

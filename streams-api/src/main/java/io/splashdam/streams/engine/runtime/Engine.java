@@ -90,7 +90,7 @@ public final class Engine implements AutoCloseable {
         this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
         this.wiring = new TaskWiring(topology, taskPlan, config, logClient, transaction, stores);
         this.taskRunner = new TaskRunner(topology, config, logClient, wiring);
-        this.offsetMetadata = new OffsetMetadata(config, logClient, wiring);
+        this.offsetMetadata = new OffsetMetadata(config, logClient, wiring.queues(), wiring.downstreamTimes());
         this.commitCycle = new CommitCycle(
                 transaction,
                 store -> topology.changelogTopic(config.applicationId(), store),

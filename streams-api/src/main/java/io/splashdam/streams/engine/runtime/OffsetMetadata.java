@@ -36,12 +36,16 @@ final class OffsetMetadata {
 
     private boolean isLimitLogged;
 
-    OffsetMetadata(EngineConfig config, LogClient logClient, TaskWiring wiring) {
+    OffsetMetadata(
+            EngineConfig config,
+            LogClient logClient,
+            Map<TopicPartition, InputQueue> queues,
+            DownstreamTimes downstreamTimes) {
         this.applicationId = config.applicationId();
         this.maxCharacters = config.maxMetadataBytes();
         this.logClient = logClient;
-        this.queues = wiring.queues();
-        this.downstreamTimes = wiring.downstreamTimes();
+        this.queues = queues;
+        this.downstreamTimes = downstreamTimes;
         this.stamps = new TopicStamps(logClient);
     }
 

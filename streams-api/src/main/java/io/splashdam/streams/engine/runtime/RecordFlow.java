@@ -80,18 +80,18 @@ final class RecordFlow {
     private long exchangedNs;
 
     RecordFlow(
+            TaskPlan plan,
+            EngineConfig config,
+            LogClient logClient,
             Turn turn,
             LocalPartitions exchanges,
             RunnerMetrics metrics,
             Reading reading,
-            Rounds rounds,
-            InputWaits waits,
-            long maxWaitingBytes,
             BooleanSupplier areOutputsFull) {
         this.reading = reading;
-        this.rounds = rounds;
-        this.waits = waits;
-        this.maxWaitingBytes = maxWaitingBytes;
+        this.rounds = new Rounds(plan, logClient, reading);
+        this.waits = new InputWaits(config.applicationId(), plan.order().graph());
+        this.maxWaitingBytes = config.maxWaitingBytes();
         this.turn = turn;
         this.exchanges = exchanges;
         this.metrics = metrics;

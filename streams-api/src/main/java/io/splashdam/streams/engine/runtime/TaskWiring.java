@@ -80,13 +80,13 @@ final class TaskWiring {
         this.metrics = new RunnerMetrics(config.metrics());
         this.reading = new Reading(config);
         this.flow = new RecordFlow(
+                taskPlan,
+                config,
+                logClient,
                 turn,
                 localPartitions,
                 metrics,
                 reading,
-                new Rounds(taskPlan, logClient, reading),
-                new InputWaits(config.applicationId(), taskPlan.order().graph()),
-                config.maxWaitingBytes(),
                 () -> outputs.bufferedBytes() > config.maxCommitBytes());
         this.queues = flow.queues();
     }

@@ -143,7 +143,7 @@ class InputOrderTest implements RecordSource {
 
     @Test
     void aWaitIsLoggedAfter30SecondsAndThenEveryMinute() {
-        var logger = (Logger) LoggerFactory.getLogger(InputWaits.class);
+        var logger = (Logger) LoggerFactory.getLogger(RecordFlow.class.getPackageName() + ".InputWaits");
         var logged = new ListAppender<ILoggingEvent>();
         logged.start();
         logger.addAppender(logged);

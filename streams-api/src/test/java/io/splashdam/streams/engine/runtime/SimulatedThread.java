@@ -37,7 +37,7 @@ public final class SimulatedThread {
     private final EngineConfig config;
     private final Engine engine;
     private final WorkCycle cycle;
-    private TaskWiring wiring;
+    private final TaskWiring wiring;
     private boolean mayCommit;
 
     /** @param pipeline the topologies of all applications by their ids, including this one */
@@ -97,7 +97,8 @@ public final class SimulatedThread {
         this.engine =
                 new Engine(application.topology(), plan, config, ports.log(), ports.stores(), ports.transaction());
         engine.attach(ports.source(), new WorkLimit(UNLIMITED_MS, 4, 64), ports.background());
-        ignoreRealTime();
+        this.wiring = wiring(engine);
+        SimulatedInput.ignoreRealTime(wiring.turn(), wiring.flow(), ports.clock(), ports.whileBlocked());
         long intervalMs = application.commitIntervalMs();
         CommitSchedule schedule =
                 new CommitSchedule(intervalMs, intervalMs / 4, ports.clock().millis());
@@ -105,23 +106,12 @@ public final class SimulatedThread {
         engine.punctuate(ports.clock().millis());
     }
 
-    /** Turns off the two limits of a turn that measure real time, so that a seed repeats. Limits in bytes still end turns. */
-    private void ignoreRealTime() {
+    private static TaskWiring wiring(Engine engine) {
         try {
-            wiring = (TaskWiring) field(Engine.class, "wiring").get(engine);
-            field(Turn.class, "signal").set(wiring.turn(), new SimulatedSignal());
-            field(Alarm.class, "isSet").set(field(Turn.class, "alarm").get(wiring.turn()), true);
-            field(WorkLimit.class, "budgetNs")
-                    .set(field(RecordFlow.class, "exchangeLimit").get(wiring.flow()), Long.MAX_VALUE);
+            return (TaskWiring) SimulatedInput.field(Engine.class, "wiring").get(engine);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Expected the fields that limit a turn", e);
+            throw new IllegalStateException("Expected the field with the tasks of an engine", e);
         }
-    }
-
-    private static java.lang.reflect.Field field(Class<?> owner, String name) throws NoSuchFieldException {
-        java.lang.reflect.Field field = owner.getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
     }
 
     /** Starts all tasks of one of the {@linkplain TaskPlan#groups groups}, like {@link StandaloneTasks}. */
@@ -166,19 +156,9 @@ public final class SimulatedThread {
         cycle.run(() -> false);
     }
 
-    /**
-     * Checks the queues that merge several writers. Beyond their limit, each writer may have its share of the limit,
-     * one more batch, and an unpacked block of it.
-     */
+    /** See {@link SimulatedInput#expectBoundedQueues}. */
     public void expectBoundedQueues(long limitBytes, long maxBatchBytes) {
-        for (InputQueue queue : wiring.queues().values()) {
-            long batchBytes = maxBatchBytes + InputQueue.sizeBytes(new SourceBatch());
-            long maxBytes = 2 * limitBytes + 2 * (queue.lanes().size() + 1) * batchBytes;
-            if (queue.isSplit() && queue.sizeBytes() > maxBytes) {
-                throw new AssertionError("Expected at most " + maxBytes + " bytes in the queue of " + queue.partition()
-                        + ", but found " + queue.sizeBytes());
-            }
-        }
+        SimulatedInput.expectBoundedQueues(wiring.flow(), limitBytes, maxBatchBytes);
     }
 
     public void writeStores() {
@@ -233,23 +213,6 @@ public final class SimulatedThread {
             opened.all().forEach(store -> store.setClock(timestampMs -> timestampMs));
         }
         return new TaskBuilder(topology, part, partition, environment).build(opened);
-    }
-
-    /** Has the simulated time, and the time for which this thread has been blocked. */
-    private final class SimulatedSignal extends WakeupSignal {
-        private static final long STEP_MS = 50;
-        private long blockedMs;
-
-        @Override
-        long nowMs() {
-            return ports.clock().millis() + blockedMs;
-        }
-
-        @Override
-        void await(long untilMs) {
-            blockedMs += STEP_MS;
-            ports.whileBlocked().run();
-        }
     }
 
     private final class Tasks implements ThreadTasks {
