@@ -1,14 +1,14 @@
 package io.splashdam.streams;
 
 import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
-import io.splashdam.streams.engine.app.AppQueries;
 import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.streams.engine.app.InstanceContext;
 import io.splashdam.streams.engine.app.InstanceMetrics;
 import io.splashdam.streams.engine.app.Lifecycle;
-import io.splashdam.streams.engine.app.StoreQueries;
-import io.splashdam.streams.engine.app.StoreSources;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.query.AppQueries;
+import io.splashdam.streams.engine.query.StoreQueries;
+import io.splashdam.streams.engine.query.StoreSources;
 import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.PartitionHash;

@@ -4,13 +4,13 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.app.StartChecks;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
-import io.splashdam.streams.engine.runtime.Engine;
-import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.GlobalStores;
-import io.splashdam.streams.engine.runtime.SourceBatch;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.RegistryBinding.Role;
@@ -104,8 +104,8 @@ public class TopologyTestDriver implements Closeable {
     private final GlobalStores globals;
     private ProcessorTopology topology;
     private boolean isBegun; // at once, unless patterns wait for topics
-    private final List<Engine> engines = new ArrayList<>();
-    private final Map<String, Engine> readers = new HashMap<>();
+    private final List<TaskEngine> engines = new ArrayList<>();
+    private final Map<String, TaskEngine> readers = new HashMap<>();
     private final Map<String, Integer> read = new HashMap<>();
     private final Map<String, BitSet> pipedIn = new HashMap<>(); // by topic: offsets that the test put there itself
     private final SourceBatch batch = new SourceBatch();
@@ -225,7 +225,7 @@ public class TopologyTestDriver implements Closeable {
         ProcessorTopology formatted =
                 TableFormats.apply(topology, config.serdes().appConfigs());
         this.topology = isOneTask ? patterns.replacePatterns(formatted.merged()) : formatted;
-        this.config = isOneTask ? config.withExchange(Exchange.TOPIC) : config;
+        this.config = isOneTask ? config.withExchange(ExchangeMode.TOPIC) : config;
         this.defaultExtractor = defaultExtractor;
         this.serdes = config.serdes();
         serdes.registry().inMemory();
@@ -252,7 +252,7 @@ public class TopologyTestDriver implements Closeable {
         topology = FoundSources.of(topology, config.applicationId(), defaultExtractor, log::topics);
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, config.exchange());
         // A driver has one order anyway, but only a plan lets time wait for held records.
-        if (config.exchange() == Exchange.LOCAL) {
+        if (config.exchange() == ExchangeMode.LOCAL) {
             OrderPlan order = OrderPlan.alone(config.applicationId(), true, topology);
             if (!new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()
                     || (order.hasHoldsBeforeJoins() && TaskOrder.isByTime(serdes.appConfigs()))) {
@@ -260,7 +260,7 @@ public class TopologyTestDriver implements Closeable {
             }
         }
         for (List<SubTopology> group : taskPlan.groups()) {
-            Engine engine = new Engine(topology, taskPlan, config, log, stores);
+            TaskEngine engine = new TaskEngine(topology, taskPlan, config, log, stores);
             engines.add(engine);
             engine.punctuate(nowMs);
             engine.start(group).keySet().forEach(partition -> readers.put(partition.topic(), engine));
@@ -350,7 +350,7 @@ public class TopologyTestDriver implements Closeable {
         }
         begin();
         nowMs += by.toMillis();
-        for (Engine engine : engines) {
+        for (TaskEngine engine : engines) {
             engine.punctuate(nowMs);
             engine.commit();
         }
@@ -485,7 +485,7 @@ public class TopologyTestDriver implements Closeable {
         boolean isInternal = topic.startsWith(config.applicationId() + "-") && topic.endsWith("-changelog");
         String placeholder = readers.containsKey(topic) || isInternal ? null : patterns.placeholderOf(topic);
         if (placeholder != null) {
-            Engine engine = Objects.requireNonNull(readers.get(placeholder));
+            TaskEngine engine = Objects.requireNonNull(readers.get(placeholder));
             engine.addInput(new TopicPartition(placeholder, 0), topic);
             readers.put(topic, engine);
         }
@@ -502,7 +502,7 @@ public class TopologyTestDriver implements Closeable {
     private void processAll() {
         refillGlobals();
         for (UnprocessedRecords.Entry next = nextRecord(); next != null; next = nextRecord()) {
-            Engine engine = Objects.requireNonNull(readers.get(next.topic()));
+            TaskEngine engine = Objects.requireNonNull(readers.get(next.topic()));
             fill(batch, new TopicPartition(next.topic(), 0), next.offset(), next.record());
             engine.process(batch);
 
@@ -583,7 +583,7 @@ public class TopologyTestDriver implements Closeable {
 
     @Override
     public void close() {
-        engines.forEach(Engine::close);
+        engines.forEach(TaskEngine::close);
         globals.close();
         stores.deleteFiles();
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.splashdam.streams.Rig.Mode;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;

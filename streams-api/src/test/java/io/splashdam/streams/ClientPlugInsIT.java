@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import java.nio.charset.StandardCharsets;

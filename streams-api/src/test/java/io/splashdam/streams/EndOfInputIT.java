@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
@@ -94,7 +94,7 @@ class EndOfInputIT {
                 .to("out", Produced.with(STRING, STRING));
     }
 
-    private List<String> run(Splashdam splashdam, LogClient logClient, Exchange exchange, boolean isByWatermark)
+    private List<String> run(Splashdam splashdam, LogClient logClient, ExchangeMode exchange, boolean isByWatermark)
             throws InterruptedException {
         Lines lines = new Lines(splashdam.client());
         int before = lines.values("out").size();
@@ -115,7 +115,7 @@ class EndOfInputIT {
         return all.subList(before, all.size()).stream().sorted().toList();
     }
 
-    private void check(Splashdam splashdam, LogClient logClient, Exchange exchange, boolean isByWatermark)
+    private void check(Splashdam splashdam, LogClient logClient, ExchangeMode exchange, boolean isByWatermark)
             throws InterruptedException {
         splashdam.client().createTopicIfAbsent("in", 1, Map.of());
         splashdam.client().createTopicIfAbsent("out", 1, Map.of());
@@ -160,7 +160,7 @@ class EndOfInputIT {
     @ValueSource(booleans = {false, true})
     void theLastWindowsCloseOnceInTheProcess(boolean isByWatermark) throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
-            check(splashdam, Embedded.on(splashdam), Exchange.LOCAL, isByWatermark);
+            check(splashdam, Embedded.on(splashdam), ExchangeMode.LOCAL, isByWatermark);
         }
     }
 
@@ -168,7 +168,7 @@ class EndOfInputIT {
     void theLastWindowsCloseOnceBehindRepartitionTopics() throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             LogClient cluster = KafkaCluster.at(splashdam.listen(0), Map.of());
-            check(splashdam, cluster, Exchange.TOPIC, false);
+            check(splashdam, cluster, ExchangeMode.TOPIC, false);
         }
     }
 }

@@ -7,9 +7,9 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;
@@ -44,7 +44,7 @@ class ExchangeIT {
         splashdam.close();
     }
 
-    private KafkaStreams app(Topology topology, Exchange exchange, String stateDir) {
+    private KafkaStreams app(Topology topology, ExchangeMode exchange, String stateDir) {
         StreamsConfig config = StreamsConfig.of("word-count")
                 .with("state.dir", temp.resolve(stateDir))
                 .with("commit.interval.ms", 20)
@@ -62,7 +62,7 @@ class ExchangeIT {
     @Test
     void wordsAreCountedThroughATopicThatIsPurged() throws Exception {
         String topic = "word-count-counts-repartition";
-        try (KafkaStreams app = app(WordCountAppIT.wordCount(), Exchange.TOPIC, "state")) {
+        try (KafkaStreams app = app(WordCountAppIT.wordCount(), ExchangeMode.TOPIC, "state")) {
             app.start();
             new Lines(splashdam.client()).write(0, "a b a", "b c");
             new Lines(splashdam.client()).write(2, "c");
@@ -124,7 +124,7 @@ class ExchangeIT {
 
     @Test
     void rowsOfATableLeaveOneGroupAndJoinAnother() throws Exception {
-        try (KafkaStreams app = app(rowsByGroup(), Exchange.TOPIC, "state")) {
+        try (KafkaStreams app = app(rowsByGroup(), ExchangeMode.TOPIC, "state")) {
             app.start();
             new Lines(splashdam.client()).write(0, "red");
             awaitTable(app, Map.of("red", 1L));

@@ -10,7 +10,7 @@ import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KTable;
@@ -127,7 +127,7 @@ class ForeignKeyJoinAppIT {
 
     @ParameterizedTest
     @CsvSource({"true, LOCAL, 0", "false, LOCAL, 1000000", "false, TOPIC, 0", "true, TOPIC, 1000000"})
-    void endsWhereSqlWould(boolean isLeft, Exchange exchange, long cacheBytes) {
+    void endsWhereSqlWould(boolean isLeft, ExchangeMode exchange, long cacheBytes) {
         StreamsConfig config = StreamsConfig.of("fk-app")
                 .with("state.dir", temp.resolve("state"))
                 .with("commit.interval.ms", 5)

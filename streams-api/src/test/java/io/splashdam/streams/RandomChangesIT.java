@@ -6,7 +6,7 @@ import io.splashdam.broker.process.Soak;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.RandomOperator.Kind;
 import io.splashdam.streams.RandomOperator.Option;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;

@@ -8,7 +8,7 @@ import io.splashdam.broker.local.LocalClient;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.testing.MemoryLog;
 import io.splashdam.streams.engine.topology.OffsetReset;

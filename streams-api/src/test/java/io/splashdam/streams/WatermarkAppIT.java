@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
@@ -62,7 +62,7 @@ class WatermarkAppIT {
         return builder.build();
     }
 
-    private KafkaStreams app(Exchange exchange) {
+    private KafkaStreams app(ExchangeMode exchange) {
         StreamsConfig config = StreamsConfig.of("windows")
                 .with("state.dir", temp.resolve("state"))
                 .with("commit.interval.ms", 20)
@@ -78,7 +78,7 @@ class WatermarkAppIT {
 
     @ParameterizedTest
     @EnumSource(names = {"LOCAL", "PACKED"})
-    void anIdlePartitionDoesNotHoldWindowsBackAndARestartDoesNotCloseThemAgain(Exchange exchange) throws Exception {
+    void anIdlePartitionDoesNotHoldWindowsBackAndARestartDoesNotCloseThemAgain(ExchangeMode exchange) throws Exception {
         new Lines(splashdam.client()).write(0, "1", "2", "10");
         try (KafkaStreams app = app(exchange)) {
             app.start();
@@ -93,7 +93,7 @@ class WatermarkAppIT {
 
     @Test
     void topicsInTheFormatOfKafkaStreamsAreRefused() {
-        try (KafkaStreams app = app(Exchange.TOPIC)) {
+        try (KafkaStreams app = app(ExchangeMode.TOPIC)) {
             assertThatThrownBy(app::start).isInstanceOf(StartFailure.class).hasMessageContaining("exchange=packed");
         }
     }
@@ -101,7 +101,7 @@ class WatermarkAppIT {
     @Test
     void yearsWithoutRecordsAreSkipped() {
         new Lines(splashdam.client()).write(0, "1700000000000", "1700000000001", "1750000000000");
-        try (KafkaStreams app = app(Exchange.LOCAL)) {
+        try (KafkaStreams app = app(ExchangeMode.LOCAL)) {
             app.start();
             awaitClosed(Map.of("closed-2", 1L));
         }

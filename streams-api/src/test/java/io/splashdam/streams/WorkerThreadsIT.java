@@ -8,7 +8,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.runtime.InputOffsets;
+import io.splashdam.streams.engine.commit.InputOffsets;
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;

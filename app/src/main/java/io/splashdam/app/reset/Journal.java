@@ -2,8 +2,8 @@ package io.splashdam.app.reset;
 
 import io.splashdam.connect.pipeline.TopicDefinition;
 import io.splashdam.shell.Json;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.ResetMarker;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.ResetMarker;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

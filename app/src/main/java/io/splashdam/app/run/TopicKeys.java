@@ -7,7 +7,7 @@ import io.splashdam.broker.config.NumericSetting;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.connect.pipeline.TopicDefinition;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

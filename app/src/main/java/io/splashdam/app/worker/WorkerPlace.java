@@ -9,7 +9,7 @@ import io.splashdam.broker.config.SecurityDirectory;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.PropertiesFile;
 import io.splashdam.streams.engine.kafka.ClusterUsers;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

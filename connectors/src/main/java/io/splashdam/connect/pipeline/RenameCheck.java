@@ -1,8 +1,8 @@
 package io.splashdam.connect.pipeline;
 
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.StartFailure;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;

@@ -2,8 +2,8 @@ package io.splashdam.connect.pipeline;
 
 import io.splashdam.broker.config.NearestKey;
 import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;

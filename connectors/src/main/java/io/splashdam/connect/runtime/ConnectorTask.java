@@ -2,9 +2,9 @@ package io.splashdam.connect.runtime;
 
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.connect.RetriableFailure;
-import io.splashdam.streams.engine.runtime.CommitFailure;
-import io.splashdam.streams.engine.runtime.Election;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.log.CommitFailure;
+import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.InstantSource;

@@ -1,9 +1,9 @@
 package io.splashdam.connect.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
-import io.splashdam.streams.engine.runtime.TopicStamps;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.log.TopicStamps;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import java.io.IOException;
 import java.util.HashMap;

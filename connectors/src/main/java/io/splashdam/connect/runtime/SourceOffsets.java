@@ -2,9 +2,9 @@ package io.splashdam.connect.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.runtime.CompactedTopic;
-import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.task.Outputs;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

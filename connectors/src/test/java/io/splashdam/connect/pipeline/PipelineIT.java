@@ -13,7 +13,7 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.ConnectorRef;
 import io.splashdam.streams.kstream.Consumed;

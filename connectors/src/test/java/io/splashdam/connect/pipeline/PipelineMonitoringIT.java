@@ -17,7 +17,7 @@ import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.http.StateServer;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import java.util.List;
 import java.util.Map;

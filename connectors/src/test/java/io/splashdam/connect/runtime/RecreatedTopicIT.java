@@ -16,7 +16,7 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,12 @@
 package io.splashdam.connect.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.RecordBatch;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
-import io.splashdam.streams.engine.runtime.RecordSource;
-import io.splashdam.streams.engine.runtime.SourceBatch;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

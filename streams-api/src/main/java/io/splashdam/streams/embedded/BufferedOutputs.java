@@ -6,7 +6,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.TopicBatches;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.TopicLimits;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.local.LocalException;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 

@@ -3,7 +3,7 @@ package io.splashdam.streams.embedded;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.broker.local.LocalClient;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
+import io.splashdam.streams.engine.log.OutputTransaction;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -4,7 +4,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.Site;
-import io.splashdam.streams.engine.runtime.HostBroker;
+import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.serde.RegistryBinding;
 import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.http.ConsoleHost;

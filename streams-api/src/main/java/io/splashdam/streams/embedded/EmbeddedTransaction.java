@@ -5,7 +5,7 @@ import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalGroupMember;
 import io.splashdam.broker.local.LocalTransactionalProducer;
 import io.splashdam.broker.local.TopicBatches;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
+import io.splashdam.streams.engine.log.OutputTransaction;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.splashdam.broker.console.Page;
 import io.splashdam.state.StorePage;
 import io.splashdam.state.StoreShape;
-import io.splashdam.streams.engine.app.AskedStore;
+import io.splashdam.streams.engine.query.AskedStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.RegistrySerde;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.processor.StateRestoreListener;
 import java.io.BufferedReader;
 import java.io.File;

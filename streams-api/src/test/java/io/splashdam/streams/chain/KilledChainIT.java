@@ -11,7 +11,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.state.KeyValueIterator;
 import java.nio.file.Files;

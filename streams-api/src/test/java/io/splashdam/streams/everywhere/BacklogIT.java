@@ -11,7 +11,7 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;

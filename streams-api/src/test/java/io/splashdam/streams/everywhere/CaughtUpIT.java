@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.EndOffsetCheck;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

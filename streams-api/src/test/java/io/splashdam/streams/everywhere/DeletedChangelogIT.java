@@ -7,7 +7,7 @@ import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

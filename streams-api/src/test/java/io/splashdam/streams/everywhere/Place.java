@@ -3,21 +3,21 @@ package io.splashdam.streams.everywhere;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import java.util.Map;
 
 /** The ways in which an application can run. */
 enum Place {
-    EMBEDDED(false, Exchange.LOCAL),
-    EMBEDDED_WITH_TOPICS(false, Exchange.TOPIC),
-    TCP_WITH_LOCAL_EXCHANGE(true, Exchange.LOCAL),
-    TCP(true, Exchange.PACKED);
+    EMBEDDED(false, ExchangeMode.LOCAL),
+    EMBEDDED_WITH_TOPICS(false, ExchangeMode.TOPIC),
+    TCP_WITH_LOCAL_EXCHANGE(true, ExchangeMode.LOCAL),
+    TCP(true, ExchangeMode.PACKED);
 
     private final boolean isOverTcp;
-    private final Exchange exchange;
+    private final ExchangeMode exchange;
 
-    Place(boolean isOverTcp, Exchange exchange) {
+    Place(boolean isOverTcp, ExchangeMode exchange) {
         this.isOverTcp = isOverTcp;
         this.exchange = exchange;
     }
@@ -26,7 +26,7 @@ enum Place {
         return isOverTcp ? KafkaCluster.at(bootstrap, clientSettings) : Embedded.on(splashdam);
     }
 
-    Exchange exchange() {
+    ExchangeMode exchange() {
         return exchange;
     }
 }

@@ -12,8 +12,8 @@ import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,18 +49,18 @@ class SameEverywhereIT {
 
     @Test
     void ourBrokerGivesWhatTheEmbeddedLogGives() throws Exception {
-        Map<String, List<String>> expected = onOurBroker("windowed-count", 200, false, 0, Exchange.LOCAL);
+        Map<String, List<String>> expected = onOurBroker("windowed-count", 200, false, 0, ExchangeMode.LOCAL);
         assertThat(expected).isNotEmpty();
-        assertThat(onOurBroker("windowed-count", 200, true, 0, Exchange.TOPIC))
+        assertThat(onOurBroker("windowed-count", 200, true, 0, ExchangeMode.TOPIC))
                 .as("seed %d", SEED)
                 .isEqualTo(expected);
     }
 
     @Test
     void answersOfAServiceComeOutTheSame() throws Exception {
-        Map<String, List<String>> expected = onOurBroker("asked", 600, false, 0, Exchange.LOCAL);
+        Map<String, List<String>> expected = onOurBroker("asked", 600, false, 0, ExchangeMode.LOCAL);
         assertThat(expected).isNotEmpty();
-        assertThat(onOurBroker("asked", 600, true, 0, Exchange.TOPIC))
+        assertThat(onOurBroker("asked", 600, true, 0, ExchangeMode.TOPIC))
                 .as("seed %d", SEED)
                 .isEqualTo(expected);
     }
@@ -74,26 +74,26 @@ class SameEverywhereIT {
                 .matches(Files::isDirectory);
         for (String name : Topologies.ALL.keySet()) {
             String run = name + ", seed " + SEED;
-            Map<String, List<String>> all = onOurBroker(name, records, false, 0, Exchange.LOCAL);
+            Map<String, List<String>> all = onOurBroker(name, records, false, 0, ExchangeMode.LOCAL);
             assertThat(all).as(run).isNotEmpty();
-            assertThat(onOurBroker(name, records, false, 0, Exchange.TOPIC))
+            assertThat(onOurBroker(name, records, false, 0, ExchangeMode.TOPIC))
                     .as(run)
                     .isEqualTo(all);
-            assertThat(onOurBroker(name, records, true, 0, Exchange.LOCAL))
+            assertThat(onOurBroker(name, records, true, 0, ExchangeMode.LOCAL))
                     .as(run)
                     .isEqualTo(all);
-            assertThat(onOurBroker(name, records, true, 0, Exchange.TOPIC))
+            assertThat(onOurBroker(name, records, true, 0, ExchangeMode.TOPIC))
                     .as(run)
                     .isEqualTo(all);
-            assertThat(last(onOurBroker(name, records, false, 1 << 20, Exchange.LOCAL)))
+            assertThat(last(onOurBroker(name, records, false, 1 << 20, ExchangeMode.LOCAL)))
                     .as(run)
                     .isEqualTo(last(all));
-            assertThat(last(onOurBroker(name, records, true, 1 << 20, Exchange.TOPIC)))
+            assertThat(last(onOurBroker(name, records, true, 1 << 20, ExchangeMode.TOPIC)))
                     .as(run)
                     .isEqualTo(last(all));
             try (KafkaProcess kafka = KafkaProcess.start(Files.createDirectories(temp.resolve("kafka-" + name)))) {
                 LogClient logClient = KafkaCluster.at(kafka.bootstrap(), Map.of());
-                assertThat(run(name, records, logClient, kafka.bootstrap(), 0, Exchange.TOPIC))
+                assertThat(run(name, records, logClient, kafka.bootstrap(), 0, ExchangeMode.TOPIC))
                         .as(run)
                         .isEqualTo(all);
             }
@@ -104,7 +104,7 @@ class SameEverywhereIT {
     }
 
     private Map<String, List<String>> onOurBroker(
-            String name, int records, boolean isOverTcp, long maxCacheBytes, Exchange exchange) throws Exception {
+            String name, int records, boolean isOverTcp, long maxCacheBytes, ExchangeMode exchange) throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data-" + ++runs))) {
             String bootstrap = splashdam.listen(0);
             LogClient logClient = isOverTcp ? KafkaCluster.at(bootstrap, Map.of()) : Embedded.on(splashdam);
@@ -114,7 +114,7 @@ class SameEverywhereIT {
 
     /** Returns the output by key, in order. */
     private Map<String, List<String>> run(
-            String name, int records, LogClient logClient, String bootstrap, long maxCacheBytes, Exchange exchange)
+            String name, int records, LogClient logClient, String bootstrap, long maxCacheBytes, ExchangeMode exchange)
             throws Exception {
         List.of("left", "right", "out").forEach(topic -> logClient.createTopicIfAbsent(topic, PARTITIONS, Map.of()));
         StreamsConfig config = StreamsConfig.of(name)
@@ -153,7 +153,7 @@ class SameEverywhereIT {
     /** Checks that the group has committed the end offsets of all its input topics. */
     private static void awaitProcessed(KafkaStreams app, Topology topology, String group, LogClient logClient) {
         List<String> topics = new ArrayList<>(topology.sourceTopics());
-        topology.repartitions().forEach(each -> topics.add(Exchange.physical(group, each.topic())));
+        topology.repartitions().forEach(each -> topics.add(ExchangeMode.physical(group, each.topic())));
         await().atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(30))
                 .until(() -> {

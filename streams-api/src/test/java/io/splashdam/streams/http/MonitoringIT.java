@@ -16,7 +16,7 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
-import io.splashdam.streams.engine.app.StuckFunctions;
+import io.splashdam.streams.engine.monitor.StuckFunctions;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.KStream;

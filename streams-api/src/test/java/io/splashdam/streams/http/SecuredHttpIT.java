@@ -13,8 +13,8 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.kstream.Materialized;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -146,8 +146,8 @@ class SecuredHttpIT {
 
     @Tag("soak")
     @ParameterizedTest
-    @EnumSource(Exchange.class)
-    void applicationWithTheDocumentedAclsServesItsState(Exchange exchange, @TempDir Path state) throws Exception {
+    @EnumSource(ExchangeMode.class)
+    void applicationWithTheDocumentedAclsServesItsState(ExchangeMode exchange, @TempDir Path state) throws Exception {
         String id = exchange.name();
         SecurityFixtures.addAcls(
                 splashdam.broker(),

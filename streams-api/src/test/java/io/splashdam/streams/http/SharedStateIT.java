@@ -10,8 +10,8 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
@@ -68,8 +68,8 @@ class SharedStateIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Exchange.class)
-    void aStandbyRedirectsToTheActiveInstance(Exchange exchange) throws Exception {
+    @EnumSource(ExchangeMode.class)
+    void aStandbyRedirectsToTheActiveInstance(ExchangeMode exchange) throws Exception {
         try (Splashdam splashdam = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "0"))) {
             splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
             try (var writer = TopicWriter.of(splashdam, "rows", Serdes.String(), Serdes.String())) {
@@ -90,7 +90,7 @@ class SharedStateIT {
                         assertThat(response.uri()).hasToString("http://" + ofOne + path);
                         assertThat(response.body()).contains("\"value\":\"v\"");
                         assertThat(get(client, ofTwo, "/ready").body())
-                                .contains("\"ready\":true", exchange == Exchange.LOCAL ? "STANDBY" : "RUNNING");
+                                .contains("\"ready\":true", exchange == ExchangeMode.LOCAL ? "STANDBY" : "RUNNING");
                     });
                 }
 
@@ -104,13 +104,15 @@ class SharedStateIT {
         }
     }
 
-    private KafkaStreams withStandby(String name, Exchange exchange, LogClient cluster) {
+    private KafkaStreams withStandby(String name, ExchangeMode exchange, LogClient cluster) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("rows", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("table"));
         StreamsConfig config =
                 StreamsConfig.of("shared").with("state.dir", temp.resolve(name)).with("exchange", exchange.name());
         return new KafkaStreams(
-                builder.build(), exchange == Exchange.LOCAL ? config : config.with("num.standby.replicas", 1), cluster);
+                builder.build(),
+                exchange == ExchangeMode.LOCAL ? config : config.with("num.standby.replicas", 1),
+                cluster);
     }
 
     private static void write(Splashdam splashdam) {

@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.runtime.EngineConfig;
+import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.errors.ExceptionHandlers;

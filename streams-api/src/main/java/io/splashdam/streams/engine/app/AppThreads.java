@@ -3,18 +3,26 @@ package io.splashdam.streams.engine.app;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.changes.ChangeCheck;
-import io.splashdam.streams.engine.runtime.Election;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.FollowedStores;
+import io.splashdam.streams.engine.group.Instances;
+import io.splashdam.streams.engine.localstate.AppStores;
+import io.splashdam.streams.engine.localstate.StandbyReports;
+import io.splashdam.streams.engine.localstate.StateDirectory;
+import io.splashdam.streams.engine.localstate.StoreFlushes;
+import io.splashdam.streams.engine.localstate.TaskDatabases;
+import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.HostTasks;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.monitor.AppMonitor;
+import io.splashdam.streams.engine.monitor.SlowFrames;
+import io.splashdam.streams.engine.monitor.StuckFunctions;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.GroupLayout;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.restore.FollowedStores;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.GlobalStreamThread;
-import io.splashdam.streams.engine.runtime.GroupLayout;
-import io.splashdam.streams.engine.runtime.HostTasks;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.ResetMarker;
-import io.splashdam.streams.engine.runtime.StateDirectory;
 import io.splashdam.streams.engine.runtime.StreamThread;
-import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -84,7 +92,7 @@ public final class AppThreads {
     /**
      * Locks the state directory. This does not need the log.
      *
-     * @throws io.splashdam.streams.engine.runtime.StartFailure if another instance uses the directory
+     * @throws io.splashdam.streams.engine.plan.StartFailure if another instance uses the directory
      */
     void open(@Nullable StandbyUpdateListener standbyListener) {
         this.standbyListener = standbyListener;
@@ -104,7 +112,7 @@ public final class AppThreads {
      * Creates the repartition topics and the threads, without starting them. Must be called after {@link #open}, and
      * may be repeated after a failure.
      *
-     * @throws io.splashdam.streams.engine.runtime.StartFailure if a topic is missing
+     * @throws io.splashdam.streams.engine.plan.StartFailure if a topic is missing
      */
     void prepare() {
         deleteOutdatedStores();
@@ -168,7 +176,7 @@ public final class AppThreads {
         return open;
     }
 
-    private Exchange exchange() {
+    private ExchangeMode exchange() {
         return context.exchange();
     }
 
@@ -232,13 +240,12 @@ public final class AppThreads {
     }
 
     /** Returns true if the instance shares its tasks with the other members of a group. Thread-safe. */
-    boolean isInGroup() {
+    public boolean isInGroup() {
         return members != null;
     }
 
     /** Returns the address of the other member of the group that runs a task, or null. Thread-safe. */
-    @Nullable
-    String otherServer(TaskId task) {
+    public @Nullable String otherServer(TaskId task) {
         Members sharing = members;
         return sharing == null ? null : sharing.otherServer(task);
     }
@@ -315,7 +322,7 @@ public final class AppThreads {
         return taskPlan != null;
     }
 
-    TaskPlan planned() {
+    public TaskPlan planned() {
         TaskPlan ready = taskPlan;
         if (ready == null) {
             throw new StreamsRebalancingException(
@@ -325,25 +332,24 @@ public final class AppThreads {
     }
 
     /** Returns the stores of standby tasks and of tasks that are being restored. Thread-safe. */
-    FollowedStores followedStores() {
+    public FollowedStores followedStores() {
         AppStores open = stores;
         return open == null ? new FollowedStores() : open.followed();
     }
 
     /** Returns a global store, or null if there is none with this name or it has not been opened. Thread-safe. */
-    @Nullable
-    SharedStore globalStore(String name) {
+    public @Nullable SharedStore globalStore(String name) {
         GlobalStores all = globals;
         return all == null ? null : all.store(name);
     }
 
     /** Returns the number of tasks of a sub-topology. Thread-safe. */
-    int partitionCount(int subTopology) {
+    public int partitionCount(int subTopology) {
         return planned().partitions().getOrDefault(subTopology, 0);
     }
 
     /** Returns the topology that the application runs. Thread-safe. */
-    ProcessorTopology topology() {
+    public ProcessorTopology topology() {
         return topology;
     }
 

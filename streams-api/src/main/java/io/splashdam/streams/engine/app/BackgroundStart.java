@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

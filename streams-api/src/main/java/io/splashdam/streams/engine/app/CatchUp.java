@@ -2,9 +2,9 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
-import io.splashdam.streams.engine.runtime.EndOffsetCheck;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.OpenCallsCheck;
+import io.splashdam.streams.engine.commit.EndOffsetCheck;
+import io.splashdam.streams.engine.commit.OpenCallsCheck;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -153,7 +153,7 @@ public record CatchUp(Lifecycle app) {
                     between.add(sink.topic());
                 } else if (resolved.isRepartition(sink.topic())
                         && app.context().exchange().hasTopics()) {
-                    between.add(Exchange.physical(app.context().applicationId(), sink.topic()));
+                    between.add(ExchangeMode.physical(app.context().applicationId(), sink.topic()));
                 }
             }
         }

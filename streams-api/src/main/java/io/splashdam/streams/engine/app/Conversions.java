@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionResponse;
-import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the nodes that convert the value of each record, but would keep objects with an {@code ImmutableSerde}. */
 record Conversions(
         ProcessorTopology topology,
-        Exchange exchange,
+        ExchangeMode exchange,
         @Nullable Serde<?> defaultSerde) {
     /** The methods whose stores hold the rows of a table. */
     private static final Set<String> TABLES =

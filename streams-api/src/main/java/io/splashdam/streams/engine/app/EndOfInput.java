@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.runtime.EndMarks;
-import io.splashdam.streams.engine.runtime.Engine;
-import io.splashdam.streams.engine.runtime.GroupLayout;
+import io.splashdam.streams.engine.input.EndMarks;
+import io.splashdam.streams.engine.plan.GroupLayout;
+import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -50,7 +50,7 @@ public final class EndOfInput {
      * @param isAwaited true if the node releases records by the wall clock, and windows must not close before that
      */
     private record Step(Predicate<TaskId> tasks, String node, int number, boolean isAwaited) {
-        boolean isBlocked(Engine engine) {
+        boolean isBlocked(TaskEngine engine) {
             return isAwaited && engine.holdsRecords(node);
         }
     }
@@ -224,12 +224,12 @@ public final class EndOfInput {
         }
     }
 
-    private boolean onThreads(Predicate<Engine> step) throws InterruptedException, TimeoutException {
+    private boolean onThreads(Predicate<TaskEngine> step) throws InterruptedException, TimeoutException {
         request(step);
         return awaitThreads();
     }
 
-    private void request(Predicate<Engine> step) {
+    private void request(Predicate<TaskEngine> step) {
         futures.clear();
         app.started().threads().forEach(thread -> futures.add(thread.endInput(step)));
     }

@@ -2,10 +2,10 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.dsl.UserChoices;
+import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
-import io.splashdam.streams.engine.runtime.ResetMarker;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.time.OrderPlan;
 import java.util.HashMap;
 import java.util.List;

@@ -9,13 +9,13 @@ import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.kafka.KafkaClients;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.kafka.MetricsRegistry;
+import io.splashdam.streams.engine.log.HostBroker;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ClientIds;
-import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.HostBroker;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;
@@ -49,7 +49,7 @@ public record InstanceContext(
         AppMetrics metrics,
         InstantSource clock,
         boolean waitsForCluster,
-        AtomicReference<Exchange> chosenExchange,
+        AtomicReference<ExchangeMode> chosenExchange,
         AtomicReference<List<Lifecycle>> pipeline) {
     /** Returns the context of an instance that connects to {@code bootstrap.servers}. */
     public static InstanceContext connecting(
@@ -123,23 +123,25 @@ public record InstanceContext(
         return metrics.drops().lateLoss(operator, received, settings.maxLatePercent());
     }
 
-    Exchange exchange() {
+    ExchangeMode exchange() {
         return Objects.requireNonNullElseGet(chosenExchange.get(), () -> settings.exchange(logClient));
     }
 
     /** Returns false before the start if the exchange is that of the last run. */
     boolean isKnownToBeLocal() {
-        return exchange() == Exchange.LOCAL
+        return exchange() == ExchangeMode.LOCAL
                 && (chosenExchange.get() != null || settings.exchange().isPresent());
     }
 
     /** Returns the applications of the pipeline that keep the order, or none if this application does not keep it. */
-    Map<OrderPlan.Application, AppSettings> members(ProcessorTopology topology, Exchange exchange) {
+    Map<OrderPlan.Application, AppSettings> members(ProcessorTopology topology, ExchangeMode exchange) {
         Map<OrderPlan.Application, AppSettings> all = new HashMap<>();
         if (!settings.keepsOrder(exchange, topology)) {
             return all;
         }
-        all.put(new OrderPlan.Application(settings.applicationId(), topology, exchange == Exchange.LOCAL), settings);
+        all.put(
+                new OrderPlan.Application(settings.applicationId(), topology, exchange == ExchangeMode.LOCAL),
+                settings);
         for (Lifecycle other : Objects.requireNonNull(pipeline.get())) {
             AppSettings others = other.context().settings();
             if (others.keepsOrder(other.context().exchange(), other.topology())) {
@@ -162,7 +164,7 @@ public record InstanceContext(
                 logClient,
                 exchange -> new OrderPlan(
                         applicationId(),
-                        exchange == Exchange.LOCAL,
+                        exchange == ExchangeMode.LOCAL,
                         SeparateApplications.withReaders(members(topology, exchange))));
     }
 

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.state.StateException;
-import io.splashdam.streams.engine.runtime.CommitFailure;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.log.CommitFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.errors.LockException;
 import io.splashdam.streams.errors.MisconfiguredInternalTopicException;
 import io.splashdam.streams.errors.MissingSourceTopicException;

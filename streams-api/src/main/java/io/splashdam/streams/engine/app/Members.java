@@ -1,18 +1,21 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.runtime.Engine;
-import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.GroupLayout;
-import io.splashdam.streams.engine.runtime.GroupMember;
-import io.splashdam.streams.engine.runtime.GroupMemberTasks;
-import io.splashdam.streams.engine.runtime.HostTasks;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.MemberSettings;
-import io.splashdam.streams.engine.runtime.StateDirectory;
-import io.splashdam.streams.engine.runtime.StateUpdater;
+import io.splashdam.streams.engine.group.GroupMemberTasks;
+import io.splashdam.streams.engine.group.GroupTopics;
+import io.splashdam.streams.engine.localstate.AppStores;
+import io.splashdam.streams.engine.localstate.StateDirectory;
+import io.splashdam.streams.engine.localstate.StorePositions;
+import io.splashdam.streams.engine.log.GroupMember;
+import io.splashdam.streams.engine.log.HostTasks;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.GroupLayout;
+import io.splashdam.streams.engine.plan.MemberSettings;
+import io.splashdam.streams.engine.plan.SubTopologyTopics;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.restore.StateUpdater;
 import io.splashdam.streams.engine.runtime.StreamThread;
-import io.splashdam.streams.engine.runtime.SubTopologyTopics;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -61,7 +64,7 @@ final class Members {
         GroupLayout layout = plan.layout();
         Context context = new Context(plan);
         GroupMember member = logClient.member(config.applicationId(), number, config.guarantee(), context);
-        Engine engine = new Engine(topology, taskPlan, engineConfig, logClient, opener, member.transaction());
+        TaskEngine engine = new TaskEngine(topology, taskPlan, engineConfig, logClient, opener, member.transaction());
         StateUpdater stateUpdater = new StateUpdater(
                 config.applicationId() + "-restore-" + number,
                 topology,

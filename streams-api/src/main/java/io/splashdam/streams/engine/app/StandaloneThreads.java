@@ -1,15 +1,16 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.runtime.ElectedTasks;
-import io.splashdam.streams.engine.runtime.Election;
-import io.splashdam.streams.engine.runtime.Engine;
-import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.GroupLayout;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.group.ElectedTasks;
+import io.splashdam.streams.engine.localstate.AppStores;
+import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.GroupLayout;
+import io.splashdam.streams.engine.restore.StateUpdater;
 import io.splashdam.streams.engine.runtime.StandaloneTasks;
-import io.splashdam.streams.engine.runtime.StateUpdater;
 import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;
 import java.time.InstantSource;
@@ -37,7 +38,7 @@ final class StandaloneThreads {
         this.openStores = openStores;
         this.election = election;
         TopicWatch.Plan plan = watch.plan();
-        boolean hasLocalExchange = context.exchange() == Exchange.LOCAL
+        boolean hasLocalExchange = context.exchange() == ExchangeMode.LOCAL
                 && !plan.topology().repartitions().isEmpty();
         shares = ThreadShare.distribute(plan.tasks(), config.threads(), !hasLocalExchange && !logClient.hasGroups());
     }
@@ -53,7 +54,7 @@ final class StandaloneThreads {
         TopicWatch.Plan plan = watch.plan();
         EngineConfig engineConfig = context.engineConfig(share.taskGroup(), shares.size());
         StandaloneTasks tasks = new StandaloneTasks(
-                new Engine(plan.topology(), plan.tasks(), engineConfig, logClient, openStores),
+                new TaskEngine(plan.topology(), plan.tasks(), engineConfig, logClient, openStores),
                 logClient.source(config.guarantee()),
                 share.groupIn(plan.tasks()),
                 share::has,

@@ -2,11 +2,11 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
-import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
-import io.splashdam.streams.engine.runtime.StartFailure;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;

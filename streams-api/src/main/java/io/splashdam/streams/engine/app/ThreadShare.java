@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;

@@ -3,11 +3,12 @@ package io.splashdam.streams.engine.app;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.changes.SeparateApplications;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.GroupLayout;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.StartFailure;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.RepartitionTopics;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.GroupLayout;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -42,7 +43,7 @@ final class TopicWatch implements AutoCloseable {
     private final InstanceContext context;
     private final AppSettings config;
     private final LogClient logClient;
-    private final Exchange exchange;
+    private final ExchangeMode exchange;
     private final List<Lifecycle> pipeline;
     private final SeparateApplications separate;
     private final InstantSource clock;
@@ -209,7 +210,8 @@ final class TopicWatch implements AutoCloseable {
         }
         createRepartitionTopics(tasks);
         tasks.repartitionPartitionCounts()
-                .forEach((name, planned) -> partitions.put(Exchange.physical(config.applicationId(), name), planned));
+                .forEach((name, planned) ->
+                        partitions.put(ExchangeMode.physical(config.applicationId(), name), planned));
         return new Plan(
                 topology, tasks, new GroupLayout(topology, tasks, config.applicationId(), count), sourcePartitions);
     }
@@ -218,7 +220,7 @@ final class TopicWatch implements AutoCloseable {
         return config.keepsOrder(exchange, topology)
                 ? new OrderPlan(
                         config.applicationId(),
-                        exchange == Exchange.LOCAL,
+                        exchange == ExchangeMode.LOCAL,
                         separate.with(context.members(topology, exchange)))
                 : OrderPlan.ARRIVAL;
     }

@@ -1,5 +1,5 @@
 /**
- * Creates and stops the threads of an application, parses its settings, and runs queries on its stores.
+ * Starts and stops an instance of an application: checks its topics, creates its threads, and reports its state.
  *
  * <p>{@link io.splashdam.streams.engine.app.Lifecycle} starts and stops the threads under its lock. All other state is owned by the
  * stream threads.

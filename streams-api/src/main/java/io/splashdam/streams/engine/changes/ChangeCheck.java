@@ -1,13 +1,12 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.MovedTimes;
-import io.splashdam.streams.engine.runtime.OpenCallsCheck;
-import io.splashdam.streams.engine.runtime.StartFailure;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.CallStore;
@@ -35,7 +34,7 @@ public final class ChangeCheck {
 
     private final ProcessorTopology topology;
     private final StateNames names;
-    private final Function<Exchange, OrderPlan> orderWith;
+    private final Function<ExchangeMode, OrderPlan> orderWith;
 
     private ExchangeCheck exchange;
     private DeclaredState declared;
@@ -54,7 +53,7 @@ public final class ChangeCheck {
             ProcessorTopology topology,
             AppSettings settings,
             LogClient logClient,
-            Function<Exchange, OrderPlan> orderWith) {
+            Function<ExchangeMode, OrderPlan> orderWith) {
         this.orderWith = orderWith;
         this.topology = topology;
         this.applicationId = settings.applicationId();
@@ -136,7 +135,7 @@ public final class ChangeCheck {
         if (topics.stream().noneMatch(topic -> CallStore.isChangelog(applicationId, topic))) {
             return false;
         }
-        boolean isLocal = exchange.exchange() == Exchange.LOCAL;
+        boolean isLocal = exchange.exchange() == ExchangeMode.LOCAL;
         return OpenCallsCheck.stored(applicationId, logClient).values().stream()
                 .anyMatch(calls -> calls.layout() != CallStore.layoutOfCalls(topology, isLocal)
                         && calls.layout() != CallStore.layoutOfEdges(topology, isLocal));
@@ -149,7 +148,7 @@ public final class ChangeCheck {
         } catch (LogAccessFailure e) {
             if (LogAccessFailure.isTimeout(e)
                     || topology.repartitions().isEmpty()
-                    || settings.exchange(logClient) != Exchange.PACKED) {
+                    || settings.exchange(logClient) != ExchangeMode.PACKED) {
                 throw e;
             }
             throw new StartFailure("Application " + applicationId + " cannot find out the exchange of its last run ("
@@ -159,7 +158,7 @@ public final class ChangeCheck {
     }
 
     /** Returns the exchange with which the application runs. */
-    public Exchange exchange() {
+    public ExchangeMode exchange() {
         return exchange.exchange();
     }
 
@@ -211,7 +210,7 @@ public final class ChangeCheck {
             log.warn("{}\nIt starts anyway, because state.changes is warn.", plan.explanation(""));
         }
         warnOfTwins();
-        if (exchange() == Exchange.LOCAL && settings.exchange(logClient) != Exchange.LOCAL) {
+        if (exchange() == ExchangeMode.LOCAL && settings.exchange(logClient) != ExchangeMode.LOCAL) {
             log.warn(
                     "Application {} has one active instance, with exchange=local, because {}. docs/scaling.md explains how to share its tasks",
                     applicationId,
@@ -254,7 +253,7 @@ public final class ChangeCheck {
                         return true;
                     },
                     false);
-            if (!isRecorded && exchange() == Exchange.PACKED && changed.containsKey(StoreDefinitions.EXCHANGE)) {
+            if (!isRecorded && exchange() == ExchangeMode.PACKED && changed.containsKey(StoreDefinitions.EXCHANGE)) {
                 throw new StartFailure("Application " + applicationId + " cannot record exchange=packed in topic "
                         + StoreDefinitions.topic(applicationId)
                         + ", so its next start could not read its repartition topics."

@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.changes;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
-import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.StoreTypes;
@@ -73,7 +73,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
      * @param taskCount returns the number of tasks of a sub-topology, or 0 if it is unknown
      */
     static DeclaredState of(
-            ProcessorTopology topology, AppSettings settings, Exchange exchange, IntUnaryOperator taskCount) {
+            ProcessorTopology topology, AppSettings settings, ExchangeMode exchange, IntUnaryOperator taskCount) {
         List<Store> stores = new ArrayList<>();
         Predicate<String> isUnordered = unordered(topology, settings, exchange);
         for (String name : topology.storeNames()) {
@@ -93,8 +93,8 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
     }
 
     /** Returns a test for the repartition topics before ordered operators whose records have no positions. */
-    static Predicate<String> unordered(ProcessorTopology topology, AppSettings settings, Exchange exchange) {
-        if (exchange != Exchange.PACKED || !settings.keepsOrder(exchange, topology)) {
+    static Predicate<String> unordered(ProcessorTopology topology, AppSettings settings, ExchangeMode exchange) {
+        if (exchange != ExchangeMode.PACKED || !settings.keepsOrder(exchange, topology)) {
             return topology::isRepartition;
         }
         OrderPlan plan = OrderPlan.alone(settings.applicationId(), false, topology);
@@ -146,7 +146,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             StoreSpec spec,
             int position,
             AppSettings settings,
-            Exchange exchange,
+            ExchangeMode exchange,
             Predicate<String> isUnordered,
             IntUnaryOperator taskCount) {
         CallSite call = topology.storeCallSite(spec.name()).orElse(null);
@@ -159,7 +159,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         List<SourceNode> sources = sourcesBefore(topology, writers);
         Set<String> inputs =
                 topics(sources).filter(topic -> !topology.isRepartition(topic)).collect(Collectors.toSet());
-        Set<String> committedWith = exchange == Exchange.LOCAL
+        Set<String> committedWith = exchange == ExchangeMode.LOCAL
                 ? inputs
                 : topics(part.sources())
                         .map(topic -> exchange.topic(topology, settings.applicationId(), topic))

@@ -1,11 +1,10 @@
 package io.splashdam.streams.engine.changes;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.RepartitionOffsets;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.time.OrderPlan;
@@ -35,10 +34,10 @@ final class ExchangeCheck {
     private final AppSettings settings;
     private final LogClient logClient;
     private final StoreDefinition recorded;
-    private final Function<Exchange, OrderPlan> orderWith;
+    private final Function<ExchangeMode, OrderPlan> orderWith;
     private final List<String> existing;
-    private final @Nullable Exchange before;
-    private final Exchange exchange;
+    private final @Nullable ExchangeMode before;
+    private final ExchangeMode exchange;
     private final Map<TopicPartition, Long> drainedUpTo = new HashMap<>();
     private final String problem;
 
@@ -52,7 +51,7 @@ final class ExchangeCheck {
             LogClient logClient,
             Set<String> topics,
             StoreDefinition recorded,
-            Function<Exchange, OrderPlan> orderWith) {
+            Function<ExchangeMode, OrderPlan> orderWith) {
         this.topology = topology;
         this.applicationId = settings.applicationId();
         this.settings = settings;
@@ -60,11 +59,11 @@ final class ExchangeCheck {
         this.recorded = recorded;
         this.orderWith = orderWith;
         this.existing = repartitions()
-                .filter(topic -> topics.contains(Exchange.physical(applicationId, topic)))
+                .filter(topic -> topics.contains(ExchangeMode.physical(applicationId, topic)))
                 .toList();
         String name = recorded.get(StoreDefinition.EXCHANGE);
         // Kafka Streams records nothing.
-        this.before = !name.isEmpty() ? Exchange.of(name) : existing.isEmpty() ? null : Exchange.TOPIC;
+        this.before = !name.isEmpty() ? ExchangeMode.of(name) : existing.isEmpty() ? null : ExchangeMode.TOPIC;
         this.exchange = settings.exchange().orElseGet(() -> before != null ? before : ofNewApplication());
         expectSupported(settings);
         this.problem = findProblem();
@@ -75,14 +74,14 @@ final class ExchangeCheck {
     }
 
     /** Returns the default of the log, unless only another exchange keeps the order. */
-    private Exchange ofNewApplication() {
-        Exchange byDefault = logClient.defaultExchange();
+    private ExchangeMode ofNewApplication() {
+        ExchangeMode byDefault = logClient.defaultExchange();
         if (topology.repartitions().isEmpty()) {
             return byDefault;
         }
-        if (byDefault == Exchange.TOPIC
+        if (byDefault == ExchangeMode.TOPIC
                 && settings.text("processing.order").equals("time")
-                && orderWith.apply(Exchange.PACKED).isOrdered()) {
+                && orderWith.apply(ExchangeMode.PACKED).isOrdered()) {
             throw new StartFailure("Application " + applicationId
                     + " has processing.order=time, but would get exchange=topic, with which a backlog can make"
                     + " records late. That is the default with interceptors, a client supplier or partitioner.class, and in the jar that replaces Kafka Streams."
@@ -92,17 +91,17 @@ final class ExchangeCheck {
                     + ", or set processing.order=arrival");
         }
         // If neither keeps it, the refusal of the local exchange names a topic that the user can replace.
-        return Stream.of(byDefault, Exchange.PACKED)
+        return Stream.of(byDefault, ExchangeMode.PACKED)
                 .filter(each -> orderWith.apply(each).gaps().isEmpty())
                 .findFirst()
-                .orElse(Exchange.LOCAL);
+                .orElse(ExchangeMode.LOCAL);
     }
 
     private Stream<DeclaredState.Store> stores(AppSettings settings) {
-        return DeclaredState.of(topology, settings, Exchange.PACKED, part -> 0).stores().stream();
+        return DeclaredState.of(topology, settings, ExchangeMode.PACKED, part -> 0).stores().stream();
     }
 
-    private List<String> unorderedJoins(Exchange assumed) {
+    private List<String> unorderedJoins(ExchangeMode assumed) {
         return DeclaredState.unorderedTableJoins(topology, DeclaredState.unordered(topology, settings, assumed));
     }
 
@@ -111,11 +110,11 @@ final class ExchangeCheck {
             return;
         }
 
-        if (exchange == Exchange.TOPIC && topology.hasWatermarks()) {
+        if (exchange == ExchangeMode.TOPIC && topology.hasWatermarks()) {
             throw new StartFailure("With exchange=topic, watermarks do not pass the repartition topics "
                     + repartitions().toList() + "; set exchange=packed");
         }
-        if (exchange == Exchange.PACKED && logClient.hasOwnPartitioner()) {
+        if (exchange == ExchangeMode.PACKED && logClient.hasOwnPartitioner()) {
             throw new StartFailure(
                     "With exchange=packed, the producer's partitioner does not see repartitioned records; set"
                             + " exchange=topic, or replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner");
@@ -164,7 +163,7 @@ final class ExchangeCheck {
                     + ", and instances are running. Stop them all; one that was killed counts until its session expires";
         }
         StateReader reader = new StateReader(logClient, applicationId);
-        changed.forEach(topic -> drainedUpTo.putAll(reader.ends(Exchange.physical(applicationId, topic))));
+        changed.forEach(topic -> drainedUpTo.putAll(reader.ends(ExchangeMode.physical(applicationId, topic))));
         List<String> unread = changed.stream().filter(reader::hasUnread).toList();
         return unread.isEmpty()
                 ? ""
@@ -176,7 +175,7 @@ final class ExchangeCheck {
     String reasonForLocal() {
         List<String> returning = topology.subTopologies().stream()
                 .map(SubTopology::id)
-                .map(orderWith.apply(Exchange.LOCAL)::returningTopics)
+                .map(orderWith.apply(ExchangeMode.LOCAL)::returningTopics)
                 .flatMap(Set::stream)
                 .distinct()
                 .sorted()
@@ -197,13 +196,13 @@ final class ExchangeCheck {
 
     /** Returns what a change that is not refused can do to results, or an empty text. */
     private String risk() {
-        if (before == Exchange.PACKED && exchange == Exchange.TOPIC) {
+        if (before == ExchangeMode.PACKED && exchange == ExchangeMode.TOPIC) {
             return "makes the offsets of repartitioned records go back, so recordMetadata() can repeat earlier values";
         }
-        return before == Exchange.LOCAL ? effectOnJoins() : "";
+        return before == ExchangeMode.LOCAL ? effectOnJoins() : "";
     }
 
-    Exchange exchange() {
+    ExchangeMode exchange() {
         return exchange;
     }
 
@@ -232,12 +231,12 @@ final class ExchangeCheck {
     /** Returns what has to be recorded for the next run, if anything. */
     Map<String, StoreDefinition> unrecorded() {
         String withoutValues = repartitions()
-                .filter(topic -> exchange == Exchange.PACKED && RequiredSerdes.isValueless(topology, topic))
+                .filter(topic -> exchange == ExchangeMode.PACKED && RequiredSerdes.isValueless(topology, topic))
                 .collect(Collectors.joining(","));
         Map<String, String> fields =
                 Map.of(StoreDefinition.EXCHANGE, exchange.toString(), WITHOUT_VALUES, withoutValues);
         boolean isImplied = recorded.fields().isEmpty()
-                && (exchange == Exchange.TOPIC || topology.repartitions().isEmpty());
+                && (exchange == ExchangeMode.TOPIC || topology.repartitions().isEmpty());
         return isImplied || fields.equals(recorded.fields())
                 ? Map.of()
                 : Map.of(StoreDefinitions.EXCHANGE, new StoreDefinition(fields));

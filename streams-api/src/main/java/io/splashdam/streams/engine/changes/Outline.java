@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.OperatorSpec;
@@ -86,7 +86,7 @@ record Outline(String id, StoreDefinition recorded) {
         StoreDefinition grown = recorded;
         for (String part : list("sub-topologies")) {
             int tasks = list(part + ".inputs").stream()
-                    .map(topic -> list("repartitions").contains(topic) ? Exchange.physical(id, topic) : topic)
+                    .map(topic -> list("repartitions").contains(topic) ? ExchangeMode.physical(id, topic) : topic)
                     .mapToInt(partitionCount)
                     .reduce(Integer.parseInt(recorded.get(part + ".tasks")), Math::max);
             grown = grown.with(part + ".tasks", String.valueOf(tasks));

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.StartFailure;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.ProcessorTopology;

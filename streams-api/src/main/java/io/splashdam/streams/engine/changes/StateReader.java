@@ -3,10 +3,10 @@ package io.splashdam.streams.engine.changes;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.changelog.ChangelogReader;
-import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.ResetMarker;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -94,7 +94,7 @@ final class StateReader {
     }
 
     boolean hasUnread(String repartition) {
-        return ends(Exchange.physical(applicationId, repartition)).entrySet().stream()
+        return ends(ExchangeMode.physical(applicationId, repartition)).entrySet().stream()
                 .anyMatch(end -> end.getValue() > offsets().getOrDefault(end.getKey(), 0L) && hasUnread(end.getKey()));
     }
 

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.runtime.CompactedTopic;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.task.Outputs;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.serde.RegistryBinding;
 import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.engine.serde.RegistrySerde;

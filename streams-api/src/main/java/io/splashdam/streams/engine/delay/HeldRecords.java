@@ -176,7 +176,7 @@ final class HeldRecords {
     }
 
     /**
-     * Passes on due records until the thread's turn is over. Returns the due time of the next record. Records that the
+     * Passes on due records until the thread's time slice is over. Returns the due time of the next record. Records that the
      * receiver stores again are due later.
      */
     private long releaseDue(long nowMs) {

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.streams.engine.runtime.HostTasks;
+import io.splashdam.streams.engine.log.HostTasks;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

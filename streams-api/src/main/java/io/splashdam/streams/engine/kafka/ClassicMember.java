@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.streams.engine.runtime.GroupMember;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.log.GroupMember;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.streams.StreamsConfig;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

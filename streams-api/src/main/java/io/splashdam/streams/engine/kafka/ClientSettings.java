@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.config.NumericSetting;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

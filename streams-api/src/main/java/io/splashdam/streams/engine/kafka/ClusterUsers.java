@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.security.ScramMechanism;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

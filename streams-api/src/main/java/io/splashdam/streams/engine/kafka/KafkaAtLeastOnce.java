@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
+import io.splashdam.streams.engine.log.OutputTransaction;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

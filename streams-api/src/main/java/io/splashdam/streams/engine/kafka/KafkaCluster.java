@@ -6,15 +6,15 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.PushedReports;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.GroupProtocol;
-import io.splashdam.streams.engine.runtime.Election;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.GroupMember;
-import io.splashdam.streams.engine.runtime.HostBroker;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
-import io.splashdam.streams.engine.runtime.RecordSource;
+import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.GroupMember;
+import io.splashdam.streams.engine.log.HostBroker;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.topology.Profile;
 import java.lang.reflect.Constructor;
 import java.time.Duration;
@@ -336,11 +336,11 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
-    public Exchange defaultExchange() {
+    public ExchangeMode defaultExchange() {
         // Plug-ins of the clients expect to see each record.
         boolean hasPlugIns =
                 hasOwnPartitioner() || settings.isProducerIntercepted() || settings.isIntercepted(ConsumerRole.MAIN);
-        return Profile.isKafkaStreams() || hasPlugIns ? Exchange.TOPIC : Exchange.PACKED;
+        return Profile.isKafkaStreams() || hasPlugIns ? ExchangeMode.TOPIC : ExchangeMode.PACKED;
     }
 
     @Override

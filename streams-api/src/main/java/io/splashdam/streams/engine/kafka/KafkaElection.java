@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.streams.engine.runtime.Election;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.streams.engine.runtime.CommitFailure;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.log.CommitFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.common.errors.FencedInstanceIdException;
 import org.apache.kafka.common.errors.IllegalGenerationException;

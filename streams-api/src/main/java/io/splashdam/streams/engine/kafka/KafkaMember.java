@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.streams.engine.runtime.GroupMember;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.log.GroupMember;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.processor.TaskId;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.runtime.OutOfRangePolicy;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
-import io.splashdam.streams.engine.runtime.RecordSource;
-import io.splashdam.streams.engine.runtime.SourceBatch;
-import io.splashdam.streams.engine.runtime.TopicIds;
+import io.splashdam.streams.engine.log.OutOfRangePolicy;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.log.TopicIds;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.errors.StreamsException;
 import java.time.Duration;
 import java.time.InstantSource;

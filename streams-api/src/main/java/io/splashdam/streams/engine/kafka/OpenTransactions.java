@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.RecordBatch;
-import io.splashdam.streams.engine.runtime.SourceBatch;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.CommitFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.runtime.CommitFailure;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
 import io.splashdam.streams.engine.task.SinkTarget.RefusalHandler;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.PushedReports;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;

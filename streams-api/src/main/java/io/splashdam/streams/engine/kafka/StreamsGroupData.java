@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.streams.engine.runtime.GroupLayout;
-import io.splashdam.streams.engine.runtime.GroupMember;
-import io.splashdam.streams.engine.runtime.HostTasks;
-import io.splashdam.streams.engine.runtime.SubTopologyTopics;
+import io.splashdam.streams.engine.log.GroupMember;
+import io.splashdam.streams.engine.log.HostTasks;
+import io.splashdam.streams.engine.plan.GroupLayout;
+import io.splashdam.streams.engine.plan.SubTopologyTopics;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.state.HostInfo;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.streams.engine.runtime.GroupMember;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.log.GroupMember;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TaskId;
 import java.util.HashSet;

@@ -2,8 +2,8 @@ package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.assignment.GroupState;
-import io.splashdam.streams.engine.runtime.GroupLayout;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.assignment.TaskInfo;
 import io.splashdam.streams.processor.assignment.TaskTopicPartition;

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.input.TimeSlice;
 import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.task.Task;
 import java.util.Collection;
@@ -15,13 +16,13 @@ import java.util.function.BooleanSupplier;
  * <p>Owned by the engine's thread.
  */
 final class DeferredWork {
-    private final Turn turn;
+    private final TimeSlice timeSlice;
     private List<Task> tasks = List.of();
     private List<WaitingRecords> waiting = List.of();
 
-    DeferredWork(Turn turn) {
-        this.turn = turn;
-        turn.setSaturation(() -> tasks.stream().anyMatch(Task::isSaturated));
+    DeferredWork(TimeSlice timeSlice) {
+        this.timeSlice = timeSlice;
+        timeSlice.setSaturation(() -> tasks.stream().anyMatch(Task::isSaturated));
     }
 
     void tasks(Collection<Task> all) {
@@ -99,8 +100,8 @@ final class DeferredWork {
 
     private boolean await(BooleanSupplier isWaiting, long untilMs, Runnable drainLocalPartitions) {
         boolean hasForwarded = isWaiting.getAsBoolean() && forwardReady(drainLocalPartitions);
-        while (isWaiting.getAsBoolean() && turn.nowMs() < untilMs) {
-            turn.await(Math.min(untilMs, nextDueMs()));
+        while (isWaiting.getAsBoolean() && timeSlice.nowMs() < untilMs) {
+            timeSlice.await(Math.min(untilMs, nextDueMs()));
             hasForwarded |= forwardReady(drainLocalPartitions);
         }
         return hasForwarded;
@@ -127,7 +128,7 @@ final class DeferredWork {
      * woken up.
      */
     long dueInMs() {
-        return tasks.isEmpty() ? Long.MAX_VALUE : Math.max(0, nextDueMs() - turn.nowMs());
+        return tasks.isEmpty() ? Long.MAX_VALUE : Math.max(0, nextDueMs() - timeSlice.nowMs());
     }
 
     private long nextDueMs() {

@@ -9,9 +9,15 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.input.TimeSlice;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.restore.StoreOpener;
+import io.splashdam.streams.engine.restore.TaskStores;
 import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.stores.own.StoreEnvironment;
@@ -214,7 +220,7 @@ public final class GlobalStores implements AutoCloseable {
                     name -> null,
                     () -> opener.directory(id).toFile(),
                     nowMs,
-                    new Turn(),
+                    new TimeSlice(),
                     TaskOrder.none());
             Task task = new TaskBuilder(topology, part, 0, environment).build(stores);
             return new FilledStore(task, stores, spec.name(), positions, topicId);

@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.runtime.StreamThread.Listener;
 import java.time.InstantSource;
 import java.util.HashSet;

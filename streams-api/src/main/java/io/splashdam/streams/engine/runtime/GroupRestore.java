@@ -3,6 +3,9 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.CacheSize;
 import io.splashdam.state.StateStores;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.restore.StateUpdater;
+import io.splashdam.streams.engine.restore.TaskStores;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
@@ -20,17 +23,17 @@ import java.util.stream.IntStream;
 record GroupRestore(
         TaskPlan taskPlan,
         TaskStores taskStores,
-        TaskWiring wiring,
+        TaskRegistry registry,
         StoreFlush storeFlush,
         Supplier<Map<TopicPartition, Long>> committedOffsets) {
-    /** Returns the tasks, upstream tasks first. The parameters are those of {@link Engine#start(List, IntPredicate)}. */
+    /** Returns the tasks, upstream tasks first. The parameters are those of {@link TaskEngine#start(List, IntPredicate)}. */
     List<Task> build(List<SubTopology> group, IntPredicate isAssigned, long nowMs) {
         long statefulTasks = group.stream()
                 .filter(part -> !part.stores().isEmpty())
                 .mapToLong(part -> partitions(part, isAssigned).count())
                 .sum();
         CacheSize cache = taskStores.cacheSize(statefulTasks);
-        wiring.addLocalPartitions(group);
+        registry.addLocalPartitions(group);
         for (int i = group.size() - 1; i >= 0; i--) {
             SubTopology part = group.get(i);
             taskStores.createChangelogs(part);
@@ -39,7 +42,7 @@ record GroupRestore(
         List<Task> upstreamFirst = new ArrayList<>();
         for (SubTopology part : group) {
             partitions(part, isAssigned)
-                    .forEach(partition -> upstreamFirst.add(wiring.task(new TaskId(part.id(), partition))));
+                    .forEach(partition -> upstreamFirst.add(registry.task(new TaskId(part.id(), partition))));
         }
         return upstreamFirst;
     }
@@ -55,9 +58,9 @@ record GroupRestore(
             if (opened != null) {
                 storeFlush.onChanged(taskStores.restore(part, partition, opened, nowMs, committedOffsets, () -> false));
             }
-            wiring.build(part, partition, opened, nowMs);
+            registry.build(part, partition, opened, nowMs);
         } catch (RuntimeException e) {
-            if (opened != null && !wiring.has(new TaskId(part.id(), partition))) {
+            if (opened != null && !registry.has(new TaskId(part.id(), partition))) {
                 opened.close();
             }
             throw e;

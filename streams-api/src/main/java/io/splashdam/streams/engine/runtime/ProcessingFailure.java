@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.log.CommitFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.SerdeOutage;
 import io.splashdam.streams.engine.serde.UnreadableState;

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.ReplayTarget.Cursor;
 import io.splashdam.streams.engine.operator.ReplayTarget.Letter;

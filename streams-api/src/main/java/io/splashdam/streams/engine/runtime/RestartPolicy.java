@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.state.DamagedStateException;
+import io.splashdam.streams.engine.log.CommitFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of the tasks that an engine runs, which any thread may query. */
-record RunningTasks(Map<TaskId, Task> tasks) {
+public record RunningTasks(Map<TaskId, Task> tasks) {
     static RunningTasks of(List<Task> tasks) {
         return new RunningTasks(tasks.stream().collect(Collectors.toUnmodifiableMap(Task::id, task -> task)));
     }
 
     /** Returns the ids of the running tasks. */
-    Set<TaskId> ids() {
+    public Set<TaskId> ids() {
         return tasks.keySet();
     }
 

@@ -6,7 +6,7 @@ import io.splashdam.streams.errors.StreamsException;
 public final class ShutdownRequest extends StreamsException {
     private static final long serialVersionUID = 1L;
 
-    ShutdownRequest() {
+    public ShutdownRequest() {
         super(
                 "The uncaught exception handler of an instance has returned SHUTDOWN_APPLICATION; its log contains the cause");
     }

@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.commit.EndOffsetCheck;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.IdlePartitions;
 import io.splashdam.streams.engine.time.IdlePartitions.Progress;

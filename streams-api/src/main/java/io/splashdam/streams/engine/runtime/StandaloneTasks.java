@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -10,11 +11,11 @@ import java.util.function.IntPredicate;
  *
  * @param isAssigned selects the partitions that this thread processes; must select all if records are exchanged in memory
  *     between sub-topologies
- * @param workers the maximum number of worker threads; see {@link Engine#startWorkers}
+ * @param workers the maximum number of worker threads; see {@link TaskEngine#startWorkers}
  * @param outdated implements {@link #isOutdated}
  */
 public record StandaloneTasks(
-        Engine engine,
+        TaskEngine engine,
         RecordSource source,
         List<SubTopology> group,
         IntPredicate isAssigned,

@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.state.StateStores;
+import io.splashdam.streams.engine.restore.StoreOpener;
+import io.splashdam.streams.engine.restore.TaskStores;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.processor.TaskId;
 import java.util.HashMap;

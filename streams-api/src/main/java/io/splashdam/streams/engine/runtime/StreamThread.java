@@ -1,6 +1,12 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.state.RawStore;
+import io.splashdam.streams.engine.commit.CommitCycle;
+import io.splashdam.streams.engine.commit.CommitSchedule;
+import io.splashdam.streams.engine.commit.InputOffsets;
+import io.splashdam.streams.engine.input.WorkLimit;
+import io.splashdam.streams.engine.input.WorkerPool;
+import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
@@ -66,7 +72,7 @@ public final class StreamThread {
     private final DropCounts drops;
     private final Thread thread;
 
-    /** Its thread starts with the first of the {@link Rounds}. */
+    /** Its thread starts with the first request for the progress of writers. */
     private final ExecutorService background;
 
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -78,7 +84,7 @@ public final class StreamThread {
     /** The requests that the present engine works on, and its tests for them. */
     private final Map<Awaited, BooleanSupplier> checks = new HashMap<>();
 
-    private volatile Engine engine;
+    private volatile TaskEngine engine;
     private volatile RecordSource source;
     private volatile boolean isRunningAllTasks;
 
@@ -94,7 +100,7 @@ public final class StreamThread {
     private volatile boolean hasEnded;
 
     /** A request to commit as soon as a test, which this thread creates, becomes true. */
-    private record Awaited(Function<Engine, BooleanSupplier> check, CountDownLatch done) {}
+    private record Awaited(Function<TaskEngine, BooleanSupplier> check, CountDownLatch done) {}
 
     /** Receives state changes of the thread. All methods are called by the stream thread. */
     public interface Listener {
@@ -123,8 +129,8 @@ public final class StreamThread {
         void ended(@Nullable Throwable failure);
     }
 
-    /** A request for {@link Engine#endInput}. It is repeated if its commit fails. */
-    private record EndInputRequest(Predicate<Engine> step, CompletableFuture<Boolean> done) {}
+    /** A request for {@link TaskEngine#endInput}. It is repeated if its commit fails. */
+    private record EndInputRequest(Predicate<TaskEngine> step, CompletableFuture<Boolean> done) {}
 
     /**
      * Creates the thread and its engine without starting the thread.
@@ -274,7 +280,7 @@ public final class StreamThread {
     private void loop() {
         CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
         checks.clear();
-        WorkCycle cycle = new WorkCycle(tasks, schedule, clock, metrics, listener::knowsAllPartitions);
+        PollLoop pollLoop = new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions);
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
             countTasks();
@@ -286,18 +292,18 @@ public final class StreamThread {
             if (tasks.isStandby()) {
                 standBy();
             } else {
-                cycle.run(() -> isPaused);
+                pollLoop.run(() -> isPaused);
             }
         }
-        finishRebalance(cycle);
+        finishRebalance(pollLoop);
     }
 
     /** A member cannot commit while it joins its group. Without a commit, the next run would repeat its outputs. */
-    private void finishRebalance(WorkCycle cycle) {
+    private void finishRebalance(PollLoop pollLoop) {
         long endMs = clock.millis() + MAX_CLOSING_REBALANCE_MS;
         while (!tasks.canCommit() && engine.hasUncommittedOutputs() && clock.millis() < endMs) {
             startReadyTasks();
-            cycle.run(() -> true);
+            pollLoop.run(() -> true);
         }
     }
 
@@ -307,7 +313,7 @@ public final class StreamThread {
         }
         // The tasks get this time when they start.
         engine.punctuate(clock.millis());
-        LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(WorkCycle.MAX_WAIT_MS));
+        LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(PollLoop.MAX_WAIT_MS));
     }
 
     private void countTasks() {
@@ -411,7 +417,7 @@ public final class StreamThread {
         return engine.running().store(name, partition);
     }
 
-    /** Returns {@link Engine#inputOffsets}. May be called by any thread. */
+    /** Returns {@link TaskEngine#inputOffsets}. May be called by any thread. */
     public InputOffsets inputOffsets() {
         return engine.inputOffsets();
     }
@@ -426,15 +432,15 @@ public final class StreamThread {
      * results. May be called by any thread.
      */
     public CountDownLatch followWriters() {
-        return await(Engine::checkTime);
+        return await(TaskEngine::checkTime);
     }
 
     /** Returns such a latch for the dead letters that have been replayed until now. */
     public CountDownLatch followReplays() {
-        return await(Engine::checkReplays);
+        return await(TaskEngine::checkReplays);
     }
 
-    private CountDownLatch await(Function<Engine, BooleanSupplier> check) {
+    private CountDownLatch await(Function<TaskEngine, BooleanSupplier> check) {
         var request = new Awaited(check, new CountDownLatch(1));
         awaited.add(request);
         wakeup();
@@ -446,7 +452,7 @@ public final class StreamThread {
         return engine.running().ids().contains(task);
     }
 
-    /** Returns {@link Engine#unflushedChanges}. May be called by any thread. */
+    /** Returns {@link TaskEngine#unflushedChanges}. May be called by any thread. */
     public long unflushedChanges() {
         return engine.unflushedChanges();
     }
@@ -462,8 +468,8 @@ public final class StreamThread {
         wakeup();
     }
 
-    /** Requests {@link Engine#endInput}. Only one request may be pending. May be called by any thread. */
-    public CompletableFuture<Boolean> endInput(Predicate<Engine> step) {
+    /** Requests {@link TaskEngine#endInput}. Only one request may be pending. May be called by any thread. */
+    public CompletableFuture<Boolean> endInput(Predicate<TaskEngine> step) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         endInputRequest = new EndInputRequest(step, done);
         wakeup();
@@ -487,7 +493,7 @@ public final class StreamThread {
         return thread.getName();
     }
 
-    /** Returns {@link Engine#idlingSinceMs}. May be called by any thread. */
+    /** Returns {@link TaskEngine#idlingSinceMs}. May be called by any thread. */
     public Map<TaskId, Long> idlingSinceMs() {
         return engine.idlingSinceMs();
     }
@@ -548,7 +554,7 @@ public final class StreamThread {
     /** Returns true if the thread has ended within the timeout. The thread and its workers get false at once. */
     public boolean awaitEnd(long timeoutMs) throws InterruptedException {
         return !thread.equals(Thread.currentThread())
-                && !Workers.isCallerWorkerOf(thread)
+                && !WorkerPool.isCallerWorkerOf(thread)
                 && ended.await(timeoutMs, TimeUnit.MILLISECONDS);
     }
 }

@@ -1,12 +1,15 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.plan.StartFailure;
+
 /**
  * Manages the work of a stream thread: its engine, its source, and the way in which it gets its tasks. After a failed
  * commit it is replaced by a new one. Owned by the stream thread.
  */
 public interface ThreadTasks {
     /** Returns the engine that runs the tasks. */
-    Engine engine();
+    TaskEngine engine();
 
     /** Returns the source of the tasks' records. */
     RecordSource source();

@@ -1,11 +1,11 @@
 /**
- * Runs the tasks of an application: reads records, processes them and commits the results. The log is accessed through
- * the interfaces {@link LogClient}, {@link RecordSource} and {@link OutputTransaction}.
+ * Runs the stream threads and the global thread of an instance.
  *
  * <pre>
- *   StreamThread ─► WorkCycle ─ poll    ─► RecordSource ─► a queue for each partition
- *                             ─ process ─► TaskRunner ─► RecordFlow ─► tasks ─► in-memory partitions ─► tasks
- *                             ─ commit  ─► CommitSchedule decides ─► CommitCycle ─► OutputTransaction ─► stores
+ *   StreamThread ─► PollLoop ─► TaskEngine ─ start   ─► TaskRegistry builds the tasks, after engine.restore
+ *                                          ─ add     ─► the queues of engine.input
+ *                                          ─ process ─► TaskExecutor ─► RecordDispatcher ─► tasks
+ *                                          ─ commit  ─► engine.commit
  *   GlobalStreamThread ─ poll ─► RecordSource ─► GlobalStores ◄─ read by every thread
  * </pre>
  *

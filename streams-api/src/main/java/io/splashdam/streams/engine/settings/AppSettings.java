@@ -2,11 +2,11 @@ package io.splashdam.streams.engine.settings;
 
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.StreamsConfig;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.HostBroker;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.MemberSettings;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.log.HostBroker;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.MemberSettings;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.stores.StoreSettings;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
@@ -226,20 +226,20 @@ public final class AppSettings {
     }
 
     /** Returns the setting {@code exchange}, if it is given. */
-    public Optional<Exchange> exchange() {
-        return Optional.ofNullable((String) values.get("exchange")).map(Exchange::of);
+    public Optional<ExchangeMode> exchange() {
+        return Optional.ofNullable((String) values.get("exchange")).map(ExchangeMode::of);
     }
 
     /** Returns the exchange as far as it is known without reading the log. */
-    public Exchange exchange(LogClient logClient) {
+    public ExchangeMode exchange(LogClient logClient) {
         return exchange().orElseGet(logClient::defaultExchange);
     }
 
     /** Returns true if a topology runs with {@code processing.order=time}, which watermarks imply. */
-    public boolean keepsOrder(Exchange exchange, ProcessorTopology topology) {
+    public boolean keepsOrder(ExchangeMode exchange, ProcessorTopology topology) {
         return topology.hasWatermarks()
                 || (text("processing.order").equals("time")
-                        && (exchange != Exchange.TOPIC
+                        && (exchange != ExchangeMode.TOPIC
                                 || topology.repartitions().isEmpty())
                         && number("max.task.idle.ms") >= 0);
     }

@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.settings;
 import io.splashdam.streams.GroupProtocol;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.MemberSettings;
+import io.splashdam.streams.engine.plan.MemberSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.processor.assignment.AssignmentConfigs;
 import io.splashdam.streams.processor.assignment.TaskAssignor;

@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.settings;
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
 import io.splashdam.state.rocksdb.RocksMemory;
-import io.splashdam.streams.engine.runtime.EngineConfig;
+import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.topology.Profile;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;

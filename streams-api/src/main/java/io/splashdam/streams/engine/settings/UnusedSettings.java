@@ -2,9 +2,9 @@ package io.splashdam.streams.engine.settings;
 
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.kafka.ClientSettingNames;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.settings.SettingTable.Definition;
 import io.splashdam.streams.processor.assignment.assignors.StickyTaskAssignor;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ final class UnusedSettings {
             reach = Scope.TOPOLOGY;
         } else if (!logClient.hasGroups()) {
             reach = Scope.APPLICATION;
-        } else if (settings.exchange(logClient) == Exchange.LOCAL) {
+        } else if (settings.exchange(logClient) == ExchangeMode.LOCAL) {
             reach = Scope.CLIENTS;
         } else {
             reach = settings.text("group.protocol").equalsIgnoreCase("classic") ? Scope.ASSIGNMENT : Scope.GROUP;

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the input offsets that the stores of a task reflect. It is updated after each turn of the thread.
+ * Tracks the input offsets that the stores of a task reflect. It is updated after each time slice of the thread.
  *
  * <pre>
  *   started ─► processed ─commit begins─► flushed ─commit ends─► committed

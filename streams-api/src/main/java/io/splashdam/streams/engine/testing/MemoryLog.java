@@ -2,12 +2,12 @@ package io.splashdam.streams.engine.testing;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
-import io.splashdam.streams.engine.runtime.RecordSource;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.testing;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.memory.MemoryBackend;
-import io.splashdam.streams.engine.runtime.StoreOpener;
+import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.stores.own.FileTrees;
 import io.splashdam.streams.processor.TaskId;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
-import io.splashdam.streams.engine.runtime.Election;
+import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.kstream.Consumed;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -14,10 +14,10 @@ import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;
@@ -76,10 +76,10 @@ class KafkaClusterIT {
     }
 
     private KafkaStreams app(ProcessingGuarantee guarantee, String stateDir) {
-        return app(guarantee, Exchange.LOCAL, stateDir);
+        return app(guarantee, ExchangeMode.LOCAL, stateDir);
     }
 
-    private KafkaStreams app(ProcessingGuarantee guarantee, Exchange exchange, String stateDir) {
+    private KafkaStreams app(ProcessingGuarantee guarantee, ExchangeMode exchange, String stateDir) {
         StreamsConfig config = StreamsConfig.of("word-count")
                 .with("state.dir", temp.resolve(stateDir))
                 .with("processing.guarantee", guarantee.name())
@@ -130,7 +130,7 @@ class KafkaClusterIT {
         "EXACTLY_ONCE, TOPIC, none",
         "AT_LEAST_ONCE, TOPIC, lz4"
     })
-    void countsGoOnWhereTheyStoodAfterARestart(ProcessingGuarantee guarantee, Exchange exchange, String compression)
+    void countsGoOnWhereTheyStoodAfterARestart(ProcessingGuarantee guarantee, ExchangeMode exchange, String compression)
             throws Exception {
         write(compression, 100, "a b a");
         try (KafkaStreams app = app(guarantee, exchange, "state")) {

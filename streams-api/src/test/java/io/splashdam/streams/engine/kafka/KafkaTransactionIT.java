@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.runtime.CommitFailure;
+import io.splashdam.streams.engine.log.CommitFailure;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.producer.MockProducer;

@@ -6,7 +6,11 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.engine.commit.CommitSchedule;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.testing.MemoryLog;
 import io.splashdam.streams.engine.topology.OffsetReset;
@@ -24,8 +28,8 @@ class FullStoresTest {
 
     @Test
     void eachTaskFillsItsStoreBeforeOneCommitMakesRoomInAll() {
-        try (Engine engine = start()) {
-            engine.processTurn();
+        try (TaskEngine engine = start()) {
+            engine.processTimeSlice();
 
             assertThat(engine.store("s")).extracting(RawStore::dirtyCount).containsExactly(3, 3, 3);
             assertThat(engine.pressure()).isEqualTo(CommitSchedule.Pressure.COMMIT);
@@ -36,8 +40,8 @@ class FullStoresTest {
 
     @Test
     void changesWithoutAChangelogAreFlushedToo() {
-        try (Engine engine = start()) {
-            int records = engine.processTurn();
+        try (TaskEngine engine = start()) {
+            int records = engine.processTimeSlice();
             engine.commit();
 
             assertThat(engine.unflushedChanges()).isEqualTo(records);
@@ -46,7 +50,7 @@ class FullStoresTest {
 
     @Test
     void aWriteInStepsTakesEachTaskOnceAndLeavesLaterChangesToTheNextFlush() {
-        try (Engine engine = start()) {
+        try (TaskEngine engine = start()) {
             engine.store("s").forEach(store -> store.put(new byte[] {9}, new byte[9]));
             engine.commit();
 
@@ -63,7 +67,7 @@ class FullStoresTest {
         }
     }
 
-    private static Engine start() {
+    private static TaskEngine start() {
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream("in")
                 .toTable(Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("s")
@@ -73,7 +77,8 @@ class FullStoresTest {
         var serdes = new DefaultSerdes(Serdes.String(), Serdes.String());
         var config = new EngineConfig("test", serdes, OffsetReset.EARLIEST, TASKS << 20, Long.MAX_VALUE);
         TaskPlan plan = TaskPlan.of(topology, log::partitionCount);
-        Engine engine = new Engine(topology, plan, config, log, (task, specs) -> new MemoryBackend(specs.size()));
+        TaskEngine engine =
+                new TaskEngine(topology, plan, config, log, (task, specs) -> new MemoryBackend(specs.size()));
         engine.start(plan.groups().get(0)).keySet().forEach(partition -> engine.add(backlog(partition)));
         return engine;
     }

@@ -8,8 +8,14 @@ import ch.qos.logback.core.read.ListAppender;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.InstanceReport.Waiting;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.engine.input.RecordDispatcher;
+import io.splashdam.streams.engine.input.WorkLimit;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.testing.MemoryLog;
 import io.splashdam.streams.engine.topology.OffsetReset;
@@ -44,7 +50,7 @@ class InputOrderTest implements RecordSource {
     private boolean isChecking;
     private AppMeter meter;
 
-    private Engine start(long maxIdleMs) {
+    private TaskEngine start(long maxIdleMs) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream(TOPICS)
                 .processValues(() -> record -> onRecord(record.key(), record.timestamp()));
@@ -53,7 +59,7 @@ class InputOrderTest implements RecordSource {
         var config = new EngineConfig("test", serdes, OffsetReset.EARLIEST, 0, Long.MAX_VALUE);
         meter = config.metrics().meter();
         TaskPlan plan = TaskPlan.of(topology, log::partitionCount);
-        Engine engine = new Engine(topology, plan, config, log, (task, specs) -> {
+        TaskEngine engine = new TaskEngine(topology, plan, config, log, (task, specs) -> {
             throw new AssertionError("The topology has no stores");
         });
         engine.attach(this, new WorkLimit(1_000, 1_000, 1_000), Runnable::run);
@@ -76,7 +82,7 @@ class InputOrderTest implements RecordSource {
         }
     }
 
-    private void add(Engine engine, String topic, int valueBytes, long... timestampsMs) {
+    private void add(TaskEngine engine, String topic, int valueBytes, long... timestampsMs) {
         List<Long> times = written.get(topic);
         SourceBatch batch = new SourceBatch();
         RecordBatch rows = batch.begin(new TopicPartition(topic, 0), times.size());
@@ -90,17 +96,17 @@ class InputOrderTest implements RecordSource {
         engine.add(batch);
     }
 
-    private static void process(Engine engine, long nowMs) {
+    private static void process(TaskEngine engine, long nowMs) {
         engine.punctuate(nowMs);
         do {
-            engine.processTurn();
+            engine.processTimeSlice();
         } while (engine.hasNext());
     }
 
     @Test
     void taskWaitsUntilAPartitionHasBeenEmptyForTheIdleTime() {
         ended.addAll(TOPICS);
-        Engine engine = start(100);
+        TaskEngine engine = start(100);
         process(engine, 900);
         add(engine, "a", 1, 7);
         process(engine, 999);
@@ -117,7 +123,7 @@ class InputOrderTest implements RecordSource {
 
     @Test
     void fullPartitionIsPausedWhileAnotherOneLags() {
-        Engine engine = start(0);
+        TaskEngine engine = start(0);
         add(engine, "a", 5 << 20, 7);
 
         process(engine, 1_000);
@@ -129,7 +135,7 @@ class InputOrderTest implements RecordSource {
     @Test
     void aWaitIsPublishedAfterASecondAndRestartsWithProgress() {
         ended.add("c");
-        Engine engine = start(0);
+        TaskEngine engine = start(0);
         add(engine, "a", 1, 7);
 
         assertThat(waitingAt(engine, 1_000)).isEqualTo(Waiting.NONE);
@@ -143,11 +149,11 @@ class InputOrderTest implements RecordSource {
 
     @Test
     void aWaitIsLoggedAfter30SecondsAndThenEveryMinute() {
-        var logger = (Logger) LoggerFactory.getLogger(RecordFlow.class.getPackageName() + ".InputWaits");
+        var logger = (Logger) LoggerFactory.getLogger(RecordDispatcher.class.getPackageName() + ".InputWaits");
         var logged = new ListAppender<ILoggingEvent>();
         logged.start();
         logger.addAppender(logged);
-        Engine engine = start(0);
+        TaskEngine engine = start(0);
         add(engine, "a", 1, 7);
 
         for (long nowMs = 0; nowMs <= 100_000; nowMs += 500) {
@@ -162,7 +168,7 @@ class InputOrderTest implements RecordSource {
                         second -> assertThat(second).contains("has waited 90 s"));
     }
 
-    private Waiting waitingAt(Engine engine, long nowMs) {
+    private Waiting waitingAt(TaskEngine engine, long nowMs) {
         process(engine, nowMs);
         engine.prepareRead();
         return meter.tasks().get(0).waiting();
@@ -170,7 +176,7 @@ class InputOrderTest implements RecordSource {
 
     @Test
     void withoutIdlingALaggingPartitionIsNotAwaited() {
-        Engine engine = start(-1);
+        TaskEngine engine = start(-1);
         add(engine, "a", 1, 7);
         add(engine, "b", 1, 5);
 
@@ -188,7 +194,7 @@ class InputOrderTest implements RecordSource {
     @MethodSource("seeds")
     void oldestRecordComesNextAndOffsetsHaveNoGap(long seed) {
         Random random = new Random(seed);
-        Engine engine = start(0);
+        TaskEngine engine = start(0);
         isChecking = true;
         for (int step = 0; step < 60; step++) {
             ended.clear();

@@ -4,8 +4,25 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.CacheSize;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.streams.engine.commit.CommitSchedule;
+import io.splashdam.streams.engine.input.SimulatedInput;
+import io.splashdam.streams.engine.input.TimeSlice;
+import io.splashdam.streams.engine.input.WorkLimit;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.GroupLayout;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.restore.RestoredTask;
+import io.splashdam.streams.engine.restore.StartOffsets;
+import io.splashdam.streams.engine.restore.StateUpdater;
+import io.splashdam.streams.engine.restore.StoreOpener;
+import io.splashdam.streams.engine.restore.TaskStores;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Task;
@@ -24,7 +41,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * Takes the place of a {@link StreamThread} in the simulation: runs a real {@link Engine} and {@link WorkCycle}, one
+ * Takes the place of a {@link StreamThread} in the simulation: runs a real {@link TaskEngine} and {@link PollLoop}, one
  * step for each call. It is the only class of the simulation that creates engines and tasks.
  */
 public final class SimulatedThread {
@@ -35,16 +52,16 @@ public final class SimulatedThread {
     private final Ports ports;
     private final TaskPlan plan;
     private final EngineConfig config;
-    private final Engine engine;
-    private final WorkCycle cycle;
-    private final TaskWiring wiring;
+    private final TaskEngine engine;
+    private final PollLoop pollLoop;
+    private final TaskRegistry registry;
     private boolean mayCommit;
 
     /** @param pipeline the topologies of all applications by their ids, including this one */
     public record Application(
             String id,
             Map<String, ProcessorTopology> pipeline,
-            Exchange exchange,
+            ExchangeMode exchange,
             DefaultSerdes serdes,
             int cacheBytes,
             int maxCommitBytes,
@@ -95,20 +112,21 @@ public final class SimulatedThread {
                 CacheSize.fixed(application.cacheBytes()),
                 application.maxCommitBytes());
         this.engine =
-                new Engine(application.topology(), plan, config, ports.log(), ports.stores(), ports.transaction());
+                new TaskEngine(application.topology(), plan, config, ports.log(), ports.stores(), ports.transaction());
         engine.attach(ports.source(), new WorkLimit(UNLIMITED_MS, 4, 64), ports.background());
-        this.wiring = wiring(engine);
-        SimulatedInput.ignoreRealTime(wiring.turn(), wiring.flow(), ports.clock(), ports.whileBlocked());
+        this.registry = registry(engine);
+        SimulatedInput.ignoreRealTime(registry.timeSlice(), registry.dispatcher(), ports.clock(), ports.whileBlocked());
         long intervalMs = application.commitIntervalMs();
         CommitSchedule schedule =
                 new CommitSchedule(intervalMs, intervalMs / 4, ports.clock().millis());
-        this.cycle = new WorkCycle(new Tasks(), schedule, ports.clock(), ThreadMetrics.NONE, () -> true);
+        this.pollLoop = new PollLoop(new Tasks(), schedule, ports.clock(), ThreadMetrics.NONE, () -> true);
         engine.punctuate(ports.clock().millis());
     }
 
-    private static TaskWiring wiring(Engine engine) {
+    private static TaskRegistry registry(TaskEngine engine) {
         try {
-            return (TaskWiring) SimulatedInput.field(Engine.class, "wiring").get(engine);
+            return (TaskRegistry)
+                    SimulatedInput.field(TaskEngine.class, "registry").get(engine);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Expected the field with the tasks of an engine", e);
         }
@@ -119,7 +137,7 @@ public final class SimulatedThread {
         engine.start(plan.groups().get(index)).forEach(ports.source()::assign);
     }
 
-    /** Starts without tasks, like {@link GroupMemberTasks}. */
+    /** Starts without tasks, like {@code GroupMemberTasks}. */
     public void startMember() {
         engine.open();
     }
@@ -153,12 +171,12 @@ public final class SimulatedThread {
     public void runCycle(boolean canCommit) {
         mayCommit = canCommit;
         engine.forwardAsyncResults();
-        cycle.run(() -> false);
+        pollLoop.run(() -> false);
     }
 
     /** See {@link SimulatedInput#expectBoundedQueues}. */
     public void expectBoundedQueues(long limitBytes, long maxBatchBytes) {
-        SimulatedInput.expectBoundedQueues(wiring.flow(), limitBytes, maxBatchBytes);
+        SimulatedInput.expectBoundedQueues(registry.dispatcher(), limitBytes, maxBatchBytes);
     }
 
     public void writeStores() {
@@ -170,11 +188,11 @@ public final class SimulatedThread {
         engine.close();
     }
 
-    public static OrderPlan order(String id, Exchange exchange, Map<String, ProcessorTopology> pipeline) {
+    public static OrderPlan order(String id, ExchangeMode exchange, Map<String, ProcessorTopology> pipeline) {
         List<OrderPlan.Application> all = pipeline.entrySet().stream()
                 .map(each -> new OrderPlan.Application(each.getKey(), each.getValue()))
                 .toList();
-        return new OrderPlan(id, exchange == Exchange.LOCAL, all);
+        return new OrderPlan(id, exchange == ExchangeMode.LOCAL, all);
     }
 
     /** Creates a task without an engine. It has empty stores and no caches, and all its sinks write to {@code outputs}. */
@@ -199,13 +217,13 @@ public final class SimulatedThread {
                 false,
                 false,
                 null,
-                topic -> Exchange.TOPIC.topic(topology, id, topic),
+                topic -> ExchangeMode.TOPIC.topic(topology, id, topic),
                 topic -> "",
                 store -> topology.changelogTopic(id, store),
                 opener::shared,
                 () -> null,
                 1_800_000_000_000L,
-                new Turn(),
+                new TimeSlice(),
                 TaskOrder.none());
         StateStores opened = stores.open(part, partition, stores.cacheSize(1));
         if (opened != null) {
@@ -217,7 +235,7 @@ public final class SimulatedThread {
 
     private final class Tasks implements ThreadTasks {
         @Override
-        public Engine engine() {
+        public TaskEngine engine() {
             return engine;
         }
 

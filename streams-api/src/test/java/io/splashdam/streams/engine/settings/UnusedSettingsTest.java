@@ -10,7 +10,7 @@ import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.engine.kafka.ClientSettingNames;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.testing.MemoryLog;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.processor.assignment.assignors.StickyTaskAssignor;

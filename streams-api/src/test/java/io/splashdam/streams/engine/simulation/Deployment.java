@@ -3,13 +3,13 @@ package io.splashdam.streams.engine.simulation;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.GroupLayout;
-import io.splashdam.streams.engine.runtime.OpenCallsCheck;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.commit.OpenCallsCheck;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.GroupLayout;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.runtime.SimulatedThread;
-import io.splashdam.streams.engine.runtime.StoreOpener;
-import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ final class Deployment {
         this.random = random;
         this.clock = clock;
         this.bufferBytes = oneOf(1, 300, 3_000, 1 << 24);
-        List<Exchange> exchanges = pipeline.exchanges(id);
+        List<ExchangeMode> exchanges = pipeline.exchanges(id);
         this.application = new SimulatedThread.Application(
                 id,
                 pipeline.applications(),
@@ -78,7 +78,8 @@ final class Deployment {
         this.plan = application.plan(log);
         if (!isLocal()) {
             plan.repartitionPartitionCounts()
-                    .forEach((topic, count) -> log.createTopicIfAbsent(Exchange.physical(id, topic), count, Map.of()));
+                    .forEach((topic, count) ->
+                            log.createTopicIfAbsent(ExchangeMode.physical(id, topic), count, Map.of()));
         }
         this.layout = new GroupLayout(application.topology(), plan, id, log::partitionCount);
         for (int count = isLocal() ? plan.groups().size() : 1 + random.nextInt(4); count > 0; count--) {
@@ -96,7 +97,7 @@ final class Deployment {
     }
 
     private boolean isLocal() {
-        return application.exchange() == Exchange.LOCAL;
+        return application.exchange() == ExchangeMode.LOCAL;
     }
 
     /** Lets the instances work, starts those that are down, and assigns tasks. Each of these happens only by chance. */

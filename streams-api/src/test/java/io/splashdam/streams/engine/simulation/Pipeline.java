@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
-import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.runtime.SimulatedThread;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -64,15 +64,15 @@ record Pipeline(
     }
 
     /** Returns the exchanges with which the start of an application is not refused. */
-    List<Exchange> exchanges(String id) {
-        return Stream.of(Exchange.PACKED, Exchange.LOCAL)
+    List<ExchangeMode> exchanges(String id) {
+        return Stream.of(ExchangeMode.PACKED, ExchangeMode.LOCAL)
                 .filter(exchange ->
                         SimulatedThread.order(id, exchange, applications).gaps().isEmpty())
                 .toList();
     }
 
     boolean hasHolds(String id) {
-        return SimulatedThread.order(id, Exchange.PACKED, applications).hasHoldsBeforeJoins();
+        return SimulatedThread.order(id, ExchangeMode.PACKED, applications).hasHoldsBeforeJoins();
     }
 
     /** Returns true if an application reads the topic as a table. */

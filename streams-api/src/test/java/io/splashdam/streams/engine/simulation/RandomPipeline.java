@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.streams.StreamsBuilder;
-import io.splashdam.streams.engine.runtime.StartFailure;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.processor.TimestampExtractor;

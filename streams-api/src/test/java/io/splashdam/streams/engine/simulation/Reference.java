@@ -3,9 +3,9 @@ package io.splashdam.streams.engine.simulation;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.SimulatedThread;
-import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
@@ -133,7 +133,7 @@ final class Reference {
     private void addTasks(String id, ProcessorTopology topology) {
         TaskPlan plan = TaskPlan.of(topology, pipeline::partitionCount);
         plan.repartitionPartitionCounts()
-                .forEach((topic, count) -> partitions.put(Exchange.physical(id, topic), count));
+                .forEach((topic, count) -> partitions.put(ExchangeMode.physical(id, topic), count));
         for (SubTopology part : topology.subTopologies()) {
             for (int number = 0; number < plan.partitions().get(part.id()); number++) {
                 Task task = SimulatedThread.plainTask(
@@ -143,7 +143,7 @@ final class Reference {
                         .flatMap(source -> source.topics().stream())
                         .toList()) {
                     readers.put(
-                            new TopicPartition(Exchange.TOPIC.topic(topology, id, topic), number),
+                            new TopicPartition(ExchangeMode.TOPIC.topic(topology, id, topic), number),
                             new Reader(task, task.source(topic), cycle(topology, part)));
                 }
             }

@@ -2,8 +2,8 @@ package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
-import io.splashdam.streams.engine.runtime.RecordSource;
-import io.splashdam.streams.engine.runtime.SourceBatch;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
 import io.splashdam.streams.engine.task.Outputs;
 import java.util.ArrayList;
 import java.util.HashMap;

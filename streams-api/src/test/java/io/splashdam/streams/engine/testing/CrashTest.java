@@ -10,14 +10,14 @@ import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.TopologyTestDriver;
-import io.splashdam.streams.engine.runtime.Engine;
-import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
-import io.splashdam.streams.engine.runtime.RecordSource;
-import io.splashdam.streams.engine.runtime.SourceBatch;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -104,7 +104,7 @@ class CrashTest {
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
         EngineConfig config = new EngineConfig(
                 "app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, isCaching ? 1 << 20 : 0, 1 << 20);
-        Engine engine = new Engine(
+        TaskEngine engine = new TaskEngine(
                 topology,
                 taskPlan,
                 config,
@@ -117,7 +117,7 @@ class CrashTest {
             SourceBatch batch = new SourceBatch();
             while (advance(log, engine, offsets, batch, random)) {
                 while (random.nextInt(5) < 3) {
-                    engine.processTurn();
+                    engine.processTimeSlice();
                 }
                 if (random.nextInt(4) == 0) {
                     engine.beginCommit(() -> {});
@@ -145,7 +145,7 @@ class CrashTest {
     }
 
     private static boolean advance(
-            MemoryLog log, Engine engine, Map<TopicPartition, Long> offsets, SourceBatch batch, Random random) {
+            MemoryLog log, TaskEngine engine, Map<TopicPartition, Long> offsets, SourceBatch batch, Random random) {
         int first = random.nextInt(PARTITIONS);
         for (int i = 0; i < PARTITIONS; i++) {
             TopicPartition partition = new TopicPartition("lines", (first + i) % PARTITIONS);

@@ -9,10 +9,10 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.engine.delay.Attempts;
-import io.splashdam.streams.engine.runtime.Engine;
-import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.SourceBatch;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.kstream.Consumed;
@@ -106,7 +106,7 @@ class DelayWalkTest {
         Topology topology = topology();
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
         EngineConfig config = new EngineConfig("app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, 0, 1 << 20);
-        Engine engine = new Engine(
+        TaskEngine engine = new TaskEngine(
                 topology,
                 taskPlan,
                 config,

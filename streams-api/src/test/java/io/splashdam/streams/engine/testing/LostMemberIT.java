@@ -7,19 +7,19 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.engine.runtime.CommitFailure;
-import io.splashdam.streams.engine.runtime.Engine;
-import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.Exchange;
-import io.splashdam.streams.engine.runtime.GroupLayout;
-import io.splashdam.streams.engine.runtime.GroupMember;
-import io.splashdam.streams.engine.runtime.GroupMemberTasks;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
-import io.splashdam.streams.engine.runtime.SourceBatch;
-import io.splashdam.streams.engine.runtime.StateUpdater;
-import io.splashdam.streams.engine.runtime.StoreOpener;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.group.GroupMemberTasks;
+import io.splashdam.streams.engine.log.CommitFailure;
+import io.splashdam.streams.engine.log.GroupMember;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.GroupLayout;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.restore.StateUpdater;
+import io.splashdam.streams.engine.restore.StoreOpener;
+import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.kstream.Consumed;
@@ -89,15 +89,15 @@ class LostMemberIT {
         builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
                 .to("out", Produced.with(Serdes.String(), Serdes.String()));
         Topology topology = builder.build();
-        TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, Exchange.TOPIC);
+        TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, ExchangeMode.TOPIC);
         EngineConfig config = new EngineConfig(APP, new DefaultSerdes(null, null), OffsetReset.EARLIEST, 0, 1 << 20)
-                .withExchange(Exchange.TOPIC);
+                .withExchange(ExchangeMode.TOPIC);
         StoreOpener opener = (task, stores) -> new MemoryBackend(stores.size());
         GroupLayout layout = new GroupLayout(topology, taskPlan, APP, log::partitionCount);
         GroupMember member = new BackAgain();
         return new GroupMemberTasks(
                 APP,
-                new Engine(topology, taskPlan, config, log, opener, member.transaction()),
+                new TaskEngine(topology, taskPlan, config, log, opener, member.transaction()),
                 member,
                 layout,
                 opener,

@@ -9,10 +9,10 @@ import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.TopologyTestDriver;
-import io.splashdam.streams.engine.runtime.Engine;
-import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.SourceBatch;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.kstream.Consumed;
@@ -216,7 +216,7 @@ class WatermarkWalkTest {
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
         EngineConfig config =
                 new EngineConfig("app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, 1 << 20, 1 << 20);
-        Engine engine = new Engine(
+        TaskEngine engine = new TaskEngine(
                 topology,
                 taskPlan,
                 config,
@@ -257,7 +257,7 @@ class WatermarkWalkTest {
 
     private static boolean advance(
             MemoryLog log,
-            Engine engine,
+            TaskEngine engine,
             Map<TopicPartition, Long> offsets,
             SourceBatch batch,
             @org.jspecify.annotations.Nullable Random random) {

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

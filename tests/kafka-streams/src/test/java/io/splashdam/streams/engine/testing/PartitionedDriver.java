@@ -6,13 +6,13 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.TopologyTestDriver;
-import io.splashdam.streams.engine.runtime.Engine;
-import io.splashdam.streams.engine.runtime.EngineConfig;
-import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.runtime.GlobalStores;
-import io.splashdam.streams.engine.runtime.SourceBatch;
-import io.splashdam.streams.engine.runtime.StoreOpener;
-import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
@@ -37,8 +37,8 @@ public final class PartitionedDriver implements AutoCloseable {
     private final MemoryLog log;
     private final Random chance;
     private final GlobalStores globals;
-    private final List<Engine> engines = new ArrayList<>();
-    private final Map<TopicPartition, Engine> readers = new LinkedHashMap<>();
+    private final List<TaskEngine> engines = new ArrayList<>();
+    private final Map<TopicPartition, TaskEngine> readers = new LinkedHashMap<>();
     private final SourceBatch batch = new SourceBatch();
 
     /** A record of a topic. */
@@ -50,7 +50,7 @@ public final class PartitionedDriver implements AutoCloseable {
             Topology topology,
             DefaultSerdes serdes,
             int partitions,
-            Exchange exchange,
+            ExchangeMode exchange,
             ExceptionHandlers handlers,
             Random chance) {
         this.topology = topology;
@@ -60,10 +60,10 @@ public final class PartitionedDriver implements AutoCloseable {
                 .withHandlers(handlers)
                 .withExchange(exchange);
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, exchange);
-        if (exchange == Exchange.TOPIC) {
+        if (exchange == ExchangeMode.TOPIC) {
             taskPlan.repartitionPartitionCounts()
                     .forEach((topic, count) ->
-                            log.createTopicIfAbsent(Exchange.physical("test", topic), count, Map.of()));
+                            log.createTopicIfAbsent(ExchangeMode.physical("test", topic), count, Map.of()));
         }
         StoreOpener stores = new StoreOpener() {
             @Override
@@ -79,7 +79,7 @@ public final class PartitionedDriver implements AutoCloseable {
         this.globals = new GlobalStores("test", topology, serdes, config.handlers(), config.metrics(), log, stores);
         globals.open(0);
         for (List<SubTopology> group : taskPlan.groups()) {
-            Engine engine = new Engine(topology, taskPlan, config, log, stores);
+            TaskEngine engine = new TaskEngine(topology, taskPlan, config, log, stores);
             engines.add(engine);
             engine.punctuate(0);
             engine.start(group).keySet().forEach(partition -> readers.put(partition, engine));
@@ -99,7 +99,7 @@ public final class PartitionedDriver implements AutoCloseable {
 
     /** Sets the clock of all tasks. */
     public void advanceWallClock(long nowMs) {
-        for (Engine engine : engines) {
+        for (TaskEngine engine : engines) {
             engine.punctuate(nowMs);
             engine.commit();
         }
@@ -129,7 +129,7 @@ public final class PartitionedDriver implements AutoCloseable {
         List<TopicPartition> unread = unread();
         while (!unread.isEmpty()) {
             TopicPartition next = unread.get(chance.nextInt(unread.size()));
-            Engine reader = readers.get(next);
+            TaskEngine reader = readers.get(next);
             if (reader != null) {
                 fill(next, committed(next));
                 reader.process(batch);
@@ -175,7 +175,7 @@ public final class PartitionedDriver implements AutoCloseable {
 
     @Override
     public void close() {
-        engines.forEach(Engine::close);
+        engines.forEach(TaskEngine::close);
         globals.close();
     }
 }

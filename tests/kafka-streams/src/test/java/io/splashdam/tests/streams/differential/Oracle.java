@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.process.Soak;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -67,13 +67,13 @@ public final class Oracle {
         }
         boolean isApart =
                 topology.repartitions().isEmpty() && topology.globals().isEmpty();
-        comparePartitions(of, seed, Exchange.LOCAL, isApart);
+        comparePartitions(of, seed, ExchangeMode.LOCAL, isApart);
         if (!topology.repartitions().isEmpty()) {
-            comparePartitions(of, seed, Exchange.TOPIC, false);
+            comparePartitions(of, seed, ExchangeMode.TOPIC, false);
         }
     }
 
-    private static void comparePartitions(Case of, long seed, Exchange exchange, boolean isInterleaved) {
+    private static void comparePartitions(Case of, long seed, ExchangeMode exchange, boolean isInterleaved) {
         SplashdamRun splashdamRun = new SplashdamRun(of);
         List<String> topics = new ArrayList<>(splashdamRun.topology().sourceTopics());
         topics.sort(null);

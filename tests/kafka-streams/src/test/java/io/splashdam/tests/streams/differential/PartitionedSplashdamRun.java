@@ -1,7 +1,7 @@
 package io.splashdam.tests.streams.differential;
 
 import io.splashdam.streams.ArrivalDriver;
-import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.testing.PartitionedDriver;
 import io.splashdam.streams.engine.testing.PartitionedDriver.Piped;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ final class PartitionedSplashdamRun implements AutoCloseable {
 
     private long nowMs;
 
-    PartitionedSplashdamRun(SplashdamRun of, int partitions, Exchange exchange, Random chance) {
+    PartitionedSplashdamRun(SplashdamRun of, int partitions, ExchangeMode exchange, Random chance) {
         this.partitions = partitions;
         this.driver =
                 new PartitionedDriver(of.topology(), ArrivalDriver.SERDES, partitions, exchange, of.handlers(), chance);

@@ -1,0 +1,119 @@
+package io.splashdam.streams.engine.commit;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.RawStore;
+import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreShape;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ChangelogSettings;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.task.Task;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the records of expired windows and sessions from changelogs, by the stream time of their stores (ADR 83). Warns
+ * if the broker would remove records by its clock that a store still needs. Owned by an engine's thread.
+ */
+public final class ChangelogExpiry {
+    private static final Logger log = LoggerFactory.getLogger(ChangelogExpiry.class);
+
+    private final EngineConfig config;
+    private final LogClient logClient;
+    private final Map<String, String> general;
+    private final Set<String> checked = new HashSet<>();
+    private final Map<TopicPartition, Long> deletedBeforeMs = new HashMap<>();
+
+    /** The stream times at the last commit. They include records of the next commit, and count once it has succeeded. */
+    private final Map<RawStore, Long> uncommittedMs = new HashMap<>();
+
+    private long nextMs = Long.MIN_VALUE;
+
+    public ChangelogExpiry(EngineConfig config, LogClient logClient, Map<String, String> general) {
+        this.config = config;
+        this.logClient = logClient;
+        this.general = general;
+    }
+
+    /** Called after each commit, with the tasks that took part in it. */
+    public void committed(List<Task> tasks, long nowMs) {
+        boolean isDue = nowMs >= nextMs;
+        if (!isDue && uncommittedMs.isEmpty()) {
+            return;
+        }
+        Map<RawStore, Long> committedMs = Map.copyOf(uncommittedMs);
+        uncommittedMs.clear();
+        Map<TopicPartition, Long> expired = new HashMap<>();
+        for (Task task : tasks) {
+            StateStores stores = task.stores();
+            for (RawStore store : stores == null ? List.<RawStore>of() : stores.all()) {
+                if (!store.spec().hasOwnChangelog() || store.spec().shape().kind() == StoreShape.Kind.KEY_VALUE) {
+                    continue;
+                }
+                var changelog = new TopicPartition(
+                        config.changelogTopic(store.spec()), task.id().partition());
+                Long timeMs = committedMs.get(store);
+                if (timeMs != null) {
+                    addExpired(store, changelog, Math.min(timeMs, nowMs), expired);
+                }
+                if (isDue) {
+                    long streamTimeMs = streamTimeOf(store, task);
+                    uncommittedMs.put(store, streamTimeMs);
+                    warnIfTooOld(store.spec().shape(), changelog.topic(), streamTimeMs, nowMs);
+                }
+            }
+        }
+        nextMs = isDue ? nowMs + config.purgeIntervalMs() : nextMs;
+        if (!expired.isEmpty()) {
+            logClient.deleteOlder(expired);
+            deletedBeforeMs.putAll(expired);
+        }
+    }
+
+    /** A processor may put windows that begin long after their events, whose times the changelog has. */
+    private static long streamTimeOf(RawStore store, Task task) {
+        return store.external() == null ? Math.min(store.streamTimeMs(), task.streamTimeMs()) : task.streamTimeMs();
+    }
+
+    private void addExpired(RawStore store, TopicPartition changelog, long timeMs, Map<TopicPartition, Long> expired) {
+        StoreShape shape = store.spec().shape();
+        long beforeMs = Math.max(0, Math.max(0, timeMs) - shape.retentionMs()) - config.additionalWindowRetentionMs();
+        if (beforeMs > deletedBeforeMs.getOrDefault(changelog, 0L)
+                && ChangelogSettings.expiresByStreamTime(store.spec(), general)) {
+            expired.put(changelog, beforeMs);
+        }
+    }
+
+    private void warnIfTooOld(StoreShape shape, String topic, long streamTimeMs, long nowMs) {
+        long behindMs = nowMs - streamTimeMs;
+        if (streamTimeMs < 0 || behindMs <= config.additionalWindowRetentionMs() || !checked.add(topic)) {
+            return;
+        }
+        boolean isVersioned = shape.kind() == StoreShape.Kind.VERSIONED;
+        String key = isVersioned ? "min.compaction.lag.ms" : "retention.ms";
+        try {
+            long keptMs = Long.parseLong(logClient.topicSettings(topic).getOrDefault(key, "-1"));
+            if (keptMs >= 0 && keptMs - shape.retentionMs() < behindMs) {
+                log.warn(
+                        "Application {} processes events that are {} hours old, but changelog {} has {}={}. The broker"
+                                + " will remove records that the store still needs, so results would be wrong after a"
+                                + " restore. Set {}={} for this topic",
+                        config.applicationId(),
+                        behindMs / 3_600_000,
+                        topic,
+                        key,
+                        keptMs,
+                        key,
+                        isVersioned ? Long.MAX_VALUE : -1);
+            }
+        } catch (LogAccessFailure e) {
+            log.info("Cannot check the retention of changelog {}: {}", topic, e.getMessage());
+        }
+    }
+}

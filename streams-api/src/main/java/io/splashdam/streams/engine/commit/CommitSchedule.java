@@ -1,0 +1,87 @@
+package io.splashdam.streams.engine.commit;
+
+/**
+ * Decides when to commit. While there is input to process, a commit begins one interval after the end of the last one,
+ * so that slow commits cover more records, or when a limit has been reached. When all input has been processed and no commit is pending, it begins earlier, because neither the
+ * thread nor the disk is busy.
+ *
+ * <p>Has no side effects and reads no clock.
+ */
+public final class CommitSchedule {
+    private final long intervalMs;
+    private final long idleIntervalMs;
+    private long lastMs;
+
+    /** When the last commit was last seen pending. */
+    private long endedMs;
+
+    /** States whether a limit requires an early commit. */
+    public enum Pressure {
+        NONE,
+        /** The outputs or the cached changes have reached their limit. Later ones have room once a commit has begun. */
+        BEGIN_COMMIT,
+        /** The stores can free memory only after a commit has ended, or the application wants it to end. */
+        COMMIT
+    }
+
+    /** The next step of the thread. */
+    public enum Step {
+        /** Continues to process records. */
+        CONTINUE,
+        /** Begins a commit, and continues while it is pending. */
+        BEGIN_COMMIT,
+        /** Commits, and waits for the result. */
+        COMMIT
+    }
+
+    /** @param hasQueued true if records wait in the queues or in the log */
+    public record Work(
+            boolean hasUncommitted,
+            boolean isCommitting,
+            boolean hasPendingCalls,
+            boolean hasQueued,
+            Pressure pressure) {
+
+        boolean isBusy() {
+            return isCommitting || hasPendingCalls || hasQueued;
+        }
+    }
+
+    /** @param idleIntervalMs the minimum time between two commits that begin because there is no more input */
+    public CommitSchedule(long intervalMs, long idleIntervalMs, long nowMs) {
+        this.intervalMs = intervalMs;
+        this.idleIntervalMs = Math.min(idleIntervalMs, intervalMs);
+        this.lastMs = nowMs;
+        this.endedMs = nowMs;
+    }
+
+    /** @param hasRead false if the last poll has found no records */
+    public Step next(long nowMs, Work work, boolean hasRead) {
+        if (work.isCommitting) {
+            endedMs = nowMs;
+        }
+        if (work.pressure == Pressure.NONE && !(work.hasUncommitted && dueInMs(nowMs, hasRead || work.isBusy()) == 0)) {
+            return Step.CONTINUE;
+        }
+
+        return work.pressure == Pressure.COMMIT ? Step.COMMIT : Step.BEGIN_COMMIT;
+    }
+
+    /** Starts the next interval. The time that the commit has taken so far does not count. */
+    public void onCommit(long nowMs) {
+        lastMs = nowMs;
+        endedMs = nowMs;
+    }
+
+    /** Returns how long the thread may wait for input before a commit is due, in milliseconds. */
+    public long waitMs(long nowMs, Work work) {
+        return work.hasUncommitted ? dueInMs(nowMs, work.isBusy()) : Long.MAX_VALUE;
+    }
+
+    /** The times of the last commit are corrected if the clock has been set back. */
+    private long dueInMs(long nowMs, boolean isBusy) {
+        lastMs = Math.min(lastMs, nowMs);
+        endedMs = Math.min(endedMs, nowMs);
+        return Math.max(0, isBusy ? endedMs - nowMs + intervalMs : lastMs - nowMs + idleIntervalMs);
+    }
+}

@@ -1,0 +1,62 @@
+package io.splashdam.streams.engine.commit;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.operator.WaitingRecords.Summary;
+import io.splashdam.streams.engine.task.CallMarks;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.topology.CallStore;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks whether the records are finished that waited for asynchronous calls at the first check. Later records do not
+ * count, because on a live input some call may always be open. Owned by the calling thread.
+ */
+public final class OpenCallsCheck {
+    private final String group;
+    private final LogClient logClient;
+    private final long generations;
+    private final Set<TopicPartition> open;
+    private final Map<TopicPartition, Long> firstGenerations = new HashMap<>();
+
+    public OpenCallsCheck(String group, Set<TopicPartition> inputs, ProcessorTopology topology, LogClient logClient) {
+        this.group = group;
+        this.logClient = logClient;
+        this.generations = CallStore.generations(topology);
+        this.open = new HashSet<>(CallStore.count(topology) == 0 ? Set.of() : inputs);
+    }
+
+    /** Returns what the offsets of a group say about stored calls. Partitions without any have no entry. */
+    public static Map<TopicPartition, Summary> stored(String group, LogClient logClient) {
+        Map<TopicPartition, Summary> found = new HashMap<>();
+        logClient.latestCommits(group).forEach((partition, commit) -> {
+            Summary calls = CallMarks.of(CommitMetadata.decode(commit.metadata()));
+            if (calls != null) {
+                found.put(partition, calls);
+            }
+        });
+        return found;
+    }
+
+    public boolean areFinished() {
+        if (!open.isEmpty()) {
+            Map<TopicPartition, Summary> stored = stored(group, logClient);
+            open.removeIf(input -> isFinished(input, stored.get(input)));
+        }
+        return open.isEmpty();
+    }
+
+    private boolean isFinished(TopicPartition input, @Nullable Summary calls) {
+        if (calls == null) {
+            return true;
+        }
+        long passed = calls.generation() - firstGenerations.computeIfAbsent(input, any -> calls.generation());
+        // Generations begin again after a commit without open calls.
+        return passed < 0 || passed >= generations;
+    }
+}

@@ -1,0 +1,186 @@
+package io.splashdam.streams.engine.input;
+
+import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.GroupClock;
+import io.splashdam.streams.engine.time.Merge;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tasks whose input records are merged together: a single task, or all tasks that exchange records in memory. They wait
+ * at their sources and never in an exchange, so a cycle of exchanges cannot block them.
+ *
+ * <p>Owned by the stream thread.
+ */
+public final class ConnectedTasks {
+    private final List<RecordQueue> queues;
+    private final List<Task> deferring;
+
+    /** The tasks that read both a partition of the log and an exchange. */
+    private final Set<Task> joining = new HashSet<>();
+
+    private final boolean isInterleaving;
+    private final boolean hasSeveralInputs;
+    private final boolean isExchanging;
+    private final Collection<Task> tasks;
+    private Merge<Lane> merge = new Merge<>(List.of());
+    private int laneCount;
+    private Predicate<Lane> isIncluded = lane -> true;
+    private boolean isWaiting;
+
+    /** The greatest logical time of the processed records. */
+    private long latestMs = Long.MIN_VALUE;
+
+    /** Null if the time of the tasks advances only with the timestamps of their records. */
+    private @Nullable GroupClock clock;
+
+    /**
+     * @param tasks upstream tasks first
+     * @param isLocal returns true if a topic is replaced by in-memory partitions
+     * @param isWaiting false if only the records that have been read are ordered
+     */
+    ConnectedTasks(
+            Map<Task, SubTopology> tasks,
+            Predicate<String> isLocal,
+            Collection<RecordQueue> allQueues,
+            boolean isWaiting) {
+        boolean isAnyInterleaving = false;
+        boolean hasAnySeveralInputs = false;
+        for (Map.Entry<Task, SubTopology> each : tasks.entrySet()) {
+            List<String> topics = each.getValue().sources().stream()
+                    .flatMap(source -> source.topics().stream())
+                    .toList();
+            long exchanges = topics.stream().filter(isLocal).count();
+            boolean isRelay =
+                    each.getValue().sinks().stream().map(SinkNode::topic).anyMatch(isLocal);
+            isAnyInterleaving |= exchanges > 1 || (exchanges == 1 && isRelay);
+            hasAnySeveralInputs |= topics.size() > 1;
+            if (exchanges > 0 && topics.size() > exchanges) {
+                joining.add(each.getKey());
+            }
+        }
+        this.isInterleaving = isAnyInterleaving;
+        this.isExchanging = tasks.size() > 1;
+        this.hasSeveralInputs = hasAnySeveralInputs;
+        this.deferring =
+                tasks.keySet().stream().filter(Task::hasDeferringOperators).toList();
+        // With equal timestamps, a record that a task reads itself precedes one that has to pass an exchange first.
+        this.queues = allQueues.stream()
+                .filter(queue -> tasks.containsKey(queue.task()))
+                .sorted(Comparator.comparing(queue -> !joining.contains(queue.task())))
+                .toList();
+        this.tasks = tasks.keySet();
+        this.isWaiting = isWaiting;
+    }
+
+    public List<RecordQueue> queues() {
+        return queues;
+    }
+
+    public void setClock(GroupClock ofTasks) {
+        clock = ofTasks;
+    }
+
+    @Nullable
+    GroupClock clock() {
+        return clock;
+    }
+
+    /** Returns true if the time of the tasks depends on what other tasks commit, also while no record waits. */
+    boolean followsWriters() {
+        return clock != null && queues.stream().anyMatch(RecordQueue::isSplit);
+    }
+
+    /** Processes the next record of a lane that {@link #next} has returned. */
+    void process(Lane lane) {
+        long timeMs = lane.position().timeMs();
+        if (timeMs >= latestMs) {
+            latestMs = timeMs;
+        } else if (lane.queue().isOrdered()) {
+            lane.queue().task().meter().onStraggler();
+        }
+        lane.queue().task().begin(lane.position());
+        if (clock != null) {
+            clock.beforeRecord(lane.queue().clock(), lane.nextTimestampMs(), timeMs);
+        }
+        lane.processNext();
+    }
+
+    /** Returns the tasks, upstream tasks first. */
+    Collection<Task> tasks() {
+        return tasks;
+    }
+
+    /** Must be called before {@link #next} if records or promises were added, or time has passed. */
+    void refresh() {
+        int count = 0;
+        for (RecordQueue queue : queues) {
+            count += queue.lanes().size();
+            queue.checkEmpty();
+        }
+        if (count != laneCount) {
+            laneCount = count;
+            merge = new Merge<>(queues.stream()
+                    .flatMap(queue -> queue.lanes().stream())
+                    .filter(isIncluded)
+                    .toList());
+        }
+        merge.refresh();
+    }
+
+    /**
+     * Leaves out all records but those whose results a worker has computed. These wait for older records only if a task
+     * depends on their order.
+     */
+    void keepOnlyComputed(boolean isOrdered) {
+        isIncluded = Lane::hasWorker;
+        laneCount = -1;
+        isWaiting &= isOrdered || tasks.stream().anyMatch(Task::dependsOnStreamTime);
+    }
+
+    /** Returns true if workers may run the stateless tasks. */
+    boolean allowsWorkers() {
+        return isExchanging
+                && !hasSeveralInputs
+                && clock == null
+                && queues.stream().noneMatch(RecordQueue::isSplit);
+    }
+
+    /**
+     * Returns true if the exchanges must be empty before a record of this queue is processed. Otherwise a task could
+     * receive a later record first: from the log, through a second exchange, or from another task in between.
+     */
+    boolean needsEmptyExchanges(RecordQueue queue) {
+        return isInterleaving || (!joining.isEmpty() && joining.contains(queue.task()));
+    }
+
+    /** Returns the lane whose record is next. Null if there is none, or if a task holds too many asynchronous calls. */
+    @Nullable
+    Lane next() {
+        for (int i = 0; i < deferring.size(); i++) {
+            if (deferring.get(i).isSaturated()) {
+                return null;
+            }
+        }
+        Lane lane = isWaiting ? merge.next() : merge.first();
+        Lane earlier = lane == null ? null : lane.queue().unstampedBefore(lane);
+        if (earlier == null) {
+            return lane;
+        }
+        merge.prefer(earlier);
+        return earlier;
+    }
+
+    /** Returns the lanes for which the earliest record waits. */
+    List<Lane> awaited() {
+        return isWaiting ? merge.awaited() : List.of();
+    }
+}

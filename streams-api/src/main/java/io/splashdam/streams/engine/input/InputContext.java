@@ -1,0 +1,150 @@
+package io.splashdam.streams.engine.input;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.time.PartitionClock;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds what the {@linkplain RecordQueue queues} of a thread share. Without a source, as in a test driver, only the
+ * records that have been added are ordered, and no timestamp is in the future.
+ *
+ * <p>Owned by the stream thread.
+ */
+public final class InputContext implements PartitionClock.WallClock {
+    private static final Logger log = LoggerFactory.getLogger(InputContext.class);
+    private static final int MAX_SPARE_BATCHES = 8;
+    private static final long REPORT_INTERVAL_MS = 10_000;
+
+    /** Full batches that have been processed, whose memory is used again. */
+    private final Deque<SourceBatch> spare = new ArrayDeque<>();
+
+    private final Set<String> reportedTopics = new HashSet<>();
+    private final InputLags lags;
+    private final long maxTaskIdleMs;
+    private final long maxAheadMs;
+    private @Nullable RecordSource source;
+    private long nowMs;
+    private long nextRound = 1;
+    private long futureRecords;
+    private long reportedMs = -REPORT_INTERVAL_MS;
+
+    public InputContext(EngineConfig config) {
+        this.lags = config.metrics().meter().lags();
+        this.maxTaskIdleMs = config.maxTaskIdleMs();
+        this.maxAheadMs = config.maxTimestampAheadMs();
+    }
+
+    /** Must be called before the first queue is created. */
+    void attach(RecordSource attached) {
+        source = attached;
+    }
+
+    public InputLags lags() {
+        return lags;
+    }
+
+    void setTime(long wallClockMs) {
+        nowMs = wallClockMs;
+    }
+
+    @Override
+    public long nowMs() {
+        return nowMs;
+    }
+
+    @Override
+    public boolean isFuture(long timestampMs) {
+        return timestampMs - nowMs > maxAheadMs && source != null;
+    }
+
+    /** Logs a record whose timestamp {@link #isFuture}, and the number of those since the last one that was logged. */
+    @Override
+    public void reportFuture(TopicPartition partition, long offset, long timestampMs) {
+        futureRecords++;
+        if (Math.abs(nowMs - reportedMs) >= REPORT_INTERVAL_MS) {
+            reportedMs = nowMs;
+            log.warn(
+                    "The record at offset {} of {} has the timestamp {}, which is more than timestamp.ahead.max.ms={} ahead of"
+                            + " the clock. It is processed, but advances no time. Such records so far: {}",
+                    offset,
+                    partition,
+                    Instant.ofEpochMilli(timestampMs),
+                    maxAheadMs,
+                    futureRecords);
+        }
+    }
+
+    /** Logs once that a topic has positions, but is read like a source. */
+    void reportUnknownWriter(String topic) {
+        if (reportedTopics.add(topic)) {
+            log.warn(
+                    "Topic {} has records with positions, but this application does not wait for their writer, so a backlog"
+                            + " can make them late. If the writer is started separately, add its id to upstream.applications",
+                    topic);
+        }
+    }
+
+    /** Returns true if a partition has no records left in the log. This may take a while. */
+    boolean isAtEnd(TopicPartition partition) {
+        return source == null || source.isAtEnd(partition);
+    }
+
+    /** Returns false if no record ever waits for a partition. */
+    public boolean mayWait() {
+        return source != null && maxTaskIdleMs >= 0;
+    }
+
+    /** Returns how long records wait for a partition that has been read to its end (KIP-695). */
+    long maxIdleMs() {
+        return source == null ? 0 : maxTaskIdleMs;
+    }
+
+    boolean knowsCurrentEnds() {
+        return source == null || source.knowsCurrentEnds();
+    }
+
+    boolean isReadToEnd(TopicPartition partition) {
+        return source == null || maxTaskIdleMs < 0 || source.isReadToEnd(partition);
+    }
+
+    void seek(TopicPartition partition, long offset) {
+        if (source == null) {
+            throw new IllegalStateException("Expected a source that reads " + partition + " again, but there is none");
+        }
+        source.seek(partition, offset);
+    }
+
+    /** Returns the first round that covers the records that are read now. */
+    long nextRound() {
+        return nextRound;
+    }
+
+    /** Returns the number of a round that begins now. */
+    long beginRound() {
+        return nextRound++;
+    }
+
+    /** Returns a copy that stays valid when the source reuses a batch. */
+    SourceBatch copy(SourceBatch batch, long round) {
+        SourceBatch copy = batch.records().isFull() && !spare.isEmpty() ? spare.pop() : new SourceBatch();
+        copy.copyFrom(batch, round);
+        return copy;
+    }
+
+    void recycle(SourceBatch batch) {
+        if (spare.size() < MAX_SPARE_BATCHES && batch.records().isFull()) {
+            spare.push(batch);
+        }
+    }
+}

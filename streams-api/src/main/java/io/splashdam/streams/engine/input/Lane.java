@@ -1,0 +1,354 @@
+package io.splashdam.streams.engine.input;
+
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.task.TaskInput;
+import io.splashdam.streams.engine.time.Merge;
+import io.splashdam.streams.engine.time.MergeState;
+import io.splashdam.streams.engine.time.PartitionClock;
+import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.PositionRule;
+import io.splashdam.streams.engine.time.Stamp;
+import io.splashdam.streams.engine.time.WriterClock;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the records of one writer in one partition, until their task processes them one by one. All producers outside of
+ * the pipeline count as one writer.
+ *
+ * <p>Owned by the stream thread. If the task is an {@link OffloadedTask}, the lane holds the worker's results, and
+ * processing a record releases its results.
+ */
+final class Lane implements Merge.Input {
+    private final RecordQueue queue;
+    private final long writer;
+    private final TaskInput input;
+    private final PositionRule rule;
+
+    /** True if records are read only when they are processed, because their positions do not depend on that. */
+    private final boolean sharesInput;
+
+    private final boolean needsStamps;
+
+    private final Deque<Part> parts = new ArrayDeque<>();
+    private final @Nullable PackedInput packed;
+    private @Nullable OffloadedTask worker;
+
+    /** Null if no round is needed to know that the lane has no further records. */
+    private @Nullable WriterClock clock;
+
+    /** All records of the writer before this offset have been added. */
+    private long addedOffset;
+
+    /** The first row that has not been processed; see {@link Origin#offsetOfRow}. It may be before all queued rows. */
+    private long nextRow;
+
+    /** True if the record at {@link #index} of the first part has been read. */
+    private boolean isRead;
+
+    /** The first part, while it has further records. Most records then need not look at the queue. */
+    private @Nullable Part current;
+
+    private int index;
+    private long nextTimestampMs;
+    private long round;
+    private long sizeBytes;
+
+    /** The position of the record that has been read, or of the last one. */
+    private final Position position = new Position();
+
+    private final Stamp stamp = new Stamp(position);
+
+    /** The logical time of the processed records. */
+    private long logicalTimeMs = TaskProgress.NONE;
+
+    /** Consecutive records of a batch: those from {@link #from} to {@link #to} (exclusive). */
+    interface Part {
+        SourceBatch batch();
+
+        int from();
+
+        int to();
+
+        /** Reads a record and returns its timestamp. */
+        long read(int index);
+
+        /** Reads the stamp that its writer has given a record. Returns false if it has none. */
+        default boolean readStamp(int index, Stamp into) {
+            return PositionHeader.read(batch().records().headers(index), into) != PositionHeader.NO_WRITER;
+        }
+
+        /** Returns the number of a record among all rows of the partition. The index may be the number of records. */
+        default long row(int index) {
+            return Origin.offsetOfRow(batch().offset(index), 0);
+        }
+
+        /** Processes the record that has been read. */
+        void process(int index);
+    }
+
+    private record WholeBatch(SourceBatch batch, TaskInput input) implements Part {
+        @Override
+        public int from() {
+            return 0;
+        }
+
+        @Override
+        public int to() {
+            return batch.records().count();
+        }
+
+        @Override
+        public long read(int index) {
+            return input.read(batch.records(), index, batch.partition(), batch.offset(index));
+        }
+
+        @Override
+        public void process(int index) {
+            input.process();
+        }
+    }
+
+    Lane(RecordQueue queue, long writer, TaskInput input, PositionRule rule, @Nullable PackedInput packed) {
+        this.queue = queue;
+        this.writer = writer;
+        this.input = input;
+        this.rule = rule;
+        this.sharesInput = rule instanceof PositionRule.OfWriter;
+        this.needsStamps = rule.needsStamps();
+        this.packed = packed;
+    }
+
+    RecordQueue queue() {
+        return queue;
+    }
+
+    long writer() {
+        return writer;
+    }
+
+    /** Makes other lanes wait for the promises of the writer. */
+    void awaitPromises(PartitionClock partition) {
+        clock = partition.addWriter(stamp);
+    }
+
+    /** Requires {@link #needsPromises}. */
+    WriterClock clock() {
+        return Objects.requireNonNull(clock);
+    }
+
+    boolean needsPromises() {
+        return clock != null;
+    }
+
+    /** Lets a worker thread run the task. Must be called before the first record. */
+    void runOn(WorkerPool workers) {
+        worker = new OffloadedTask(workers, queue.task(), input);
+    }
+
+    boolean hasWorker() {
+        return worker != null;
+    }
+
+    /** Continues at a row. The lane must be empty. */
+    void startAt(MergeState.Progress progress) {
+        nextRow = progress.nextRow();
+        addedOffset = Origin.blockOfRow(nextRow);
+        logicalTimeMs = progress.logicalTimeMs();
+        if (logicalTimeMs != TaskProgress.NONE) {
+            input.resume(logicalTimeMs);
+        }
+        if (packed != null) {
+            packed.skipBefore(nextRow);
+        }
+    }
+
+    /** Returns the progress from which {@link #startAt} continues. */
+    MergeState.Progress progress() {
+        return new MergeState.Progress(nextRow(), logicalTimeMs);
+    }
+
+    /** Returns the first row that has not been processed. */
+    long nextRow() {
+        return isEmpty() && Origin.blockOfRow(nextRow) != addedOffset ? Origin.offsetOfRow(addedOffset, 0) : nextRow;
+    }
+
+    long addedOffset() {
+        return addedOffset;
+    }
+
+    /** Notes that the writer has no further records before an offset. */
+    void advanceTo(long offset) {
+        addedOffset = offset;
+    }
+
+    /** Forgets that records from an offset on have been added or processed. Queued records remain. */
+    void rewindTo(long offset) {
+        addedOffset = Math.min(addedOffset, offset);
+        nextRow = Math.min(nextRow, Origin.offsetOfRow(offset, 0));
+        if (packed != null && isEmpty()) {
+            packed.skipBefore(nextRow);
+        }
+    }
+
+    /** Adds a batch, which the lane owns from now on. */
+    void add(SourceBatch batch) {
+        if (isEmpty()) {
+            // The offset goes back if the log has been truncated.
+            boolean isResumed = Origin.blockOfRow(nextRow) == batch.offset(0);
+            nextRow = isResumed ? nextRow : Origin.offsetOfRow(batch.offset(0), 0);
+        }
+        addedOffset = batch.nextOffset();
+        if (packed != null) {
+            packed.add(batch);
+            return;
+        }
+        sizeBytes += RecordQueue.sizeBytes(batch);
+        if (worker == null) {
+            parts.add(new WholeBatch(batch, input));
+        } else {
+            worker.add(batch);
+        }
+    }
+
+    long sizeBytes() {
+        return packed == null ? sizeBytes : sizeBytes + packed.sizeBytes();
+    }
+
+    boolean isEmpty() {
+        return sizeBytes() == 0;
+    }
+
+    /** Returns true if a record can be processed, and reads it. False if the lane is empty or waits for its worker. */
+    @Override
+    public boolean hasNext() {
+        return isRead || readNext();
+    }
+
+    private boolean readNext() {
+        Part part = current != null ? current : beginPart();
+        if (part == null) {
+            updateClockIfEmpty();
+            return false;
+        }
+        long logTimestampMs = part.batch().records().timestampMs(index);
+        nextTimestampMs = sharesInput ? logTimestampMs : part.read(index);
+        if (needsStamps && !part.readStamp(index, stamp)) {
+            throw new IllegalStateException("Expected a position at offset "
+                    + part.batch().offset(index) + " of " + queue.partition() + ", but found none");
+        }
+        rule.locate(nextRow, nextTimestampMs, logicalTimeMs, stamp);
+        if (clock != null) {
+            clock.onRecord(round);
+        }
+        queue.clock().onRead(nextTimestampMs, logTimestampMs);
+        isRead = true;
+        return true;
+    }
+
+    /** Returns the first part that has a record, or null. */
+    private @Nullable Part beginPart() {
+        for (Part part = firstPart(); part != null; part = firstPart()) {
+            index = part.from();
+            nextRow = part.row(index);
+            if (index < part.to()) {
+                round = part.batch().round();
+                current = part;
+                return part;
+            }
+            // A batch without records only advances the offset, for example past a transaction marker.
+            remove(part);
+        }
+        return null;
+    }
+
+    private void updateClockIfEmpty() {
+        if (clock != null && isEmpty()) {
+            clock.onEmpty(addedOffset);
+        }
+    }
+
+    private @Nullable Part firstPart() {
+        if (worker != null && parts.isEmpty()) {
+            Part computed = worker.poll();
+            if (computed != null) {
+                parts.add(computed);
+            }
+        }
+        if (packed != null && parts.isEmpty() && packed.unpackNext()) {
+            parts.add(packed);
+            sizeBytes += RecordQueue.sizeBytes(packed.batch());
+        }
+        return parts.peek();
+    }
+
+    private void remove(Part part) {
+        parts.remove();
+        current = null;
+        index = 0;
+        if (part.to() == part.batch().records().count()) {
+            sizeBytes -= RecordQueue.sizeBytes(part.batch());
+            if (packed == null) {
+                queue.recycle(part.batch());
+            }
+        }
+    }
+
+    @Override
+    public Position position() {
+        return position;
+    }
+
+    @Override
+    public long round() {
+        return round;
+    }
+
+    @Override
+    public Position frontier(long ofRound) {
+        Position promised = !isEmpty() || queue.isIdling()
+                ? Position.FIRST
+                : clock != null
+                        ? clock.onEmpty(addedOffset).frontier(ofRound)
+                        : queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
+        // Records without a position that have been skipped must not be overtaken either.
+        boolean isBound = rule.isMonotonic() && (writer != PositionHeader.NO_WRITER || !queue.isSplit());
+        return isBound && !queue.isIdling() ? Position.max(position, promised) : promised;
+    }
+
+    /** Returns the timestamp of the next record. Requires {@link #hasNext}. */
+    long nextTimestampMs() {
+        return nextTimestampMs;
+    }
+
+    /** Processes the next record. Requires {@link #hasNext}. */
+    void processNext() {
+        Part part = Objects.requireNonNull(current);
+        if (sharesInput) {
+            part.read(index);
+        }
+        int processed = index++;
+        isRead = false;
+        logicalTimeMs = position.timeMs();
+        nextRow = part.row(index);
+        queue.onProcessed(part.batch().offset(processed), nextTimestampMs);
+        if (index == part.to()) {
+            remove(part);
+        }
+        part.process(processed);
+        updateClockIfEmpty();
+    }
+
+    /** Returns the timestamp that the next record has in the log, or {@code otherwiseMs} if that is unknown. */
+    long nextLogTimestampMs(long otherwiseMs) {
+        Part part = parts.peek();
+        return part != null && part.from() < part.to()
+                ? part.batch().records().timestampMs(Math.max(index, part.from()))
+                : otherwiseMs;
+    }
+}

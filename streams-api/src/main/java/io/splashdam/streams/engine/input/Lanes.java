@@ -1,0 +1,147 @@
+package io.splashdam.streams.engine.input;
+
+import io.splashdam.broker.record.RowBlock;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.Stamp;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+
+/**
+ * Splits the records of one partition by their writers. If one writer is far ahead of another, its records do not fit
+ * into memory. They are then skipped, and read again when their lane is empty.
+ *
+ * <pre>
+ *   log      a b b b a b b b b a
+ *   lane a   a       a         a│     has all its records up to the cursor
+ *   lane b     b b b│                 is full; the cursor returns here later
+ * </pre>
+ *
+ * <p>Owned by the stream thread.
+ */
+final class Lanes {
+    private final Map<Long, Lane> byWriter = new LinkedHashMap<>();
+    private final LongFunction<Lane> factory;
+
+    private final boolean isPacked;
+
+    private final Stamp ignored = new Stamp(new Position());
+
+    /** The offset at which the source continues. */
+    private long cursor;
+
+    /** All records before this offset have been seen, so that their writers have lanes. */
+    private long seenOffset;
+
+    Lanes(LongFunction<Lane> factory, boolean isPacked) {
+        this.factory = factory;
+        this.isPacked = isPacked;
+    }
+
+    Collection<Lane> all() {
+        return byWriter.values();
+    }
+
+    Lane of(long writer) {
+        return byWriter.computeIfAbsent(writer, factory::apply);
+    }
+
+    void startAt(long offset) {
+        cursor = offset;
+        seenOffset = offset;
+    }
+
+    long seenOffset() {
+        return seenOffset;
+    }
+
+    long sizeBytes() {
+        long bytes = 0;
+        for (Lane lane : all()) {
+            bytes += lane.sizeBytes();
+        }
+        return bytes;
+    }
+
+    /** Returns true if records have been skipped that a lane does not have yet. */
+    boolean isBehind(Lane lane) {
+        return lane.addedOffset() < seenOffset;
+    }
+
+    /** Returns true if the source has gone back by itself, as it does when its offset is beyond the end of the log. */
+    boolean isRewound(SourceBatch batch) {
+        return batch.offset(0) < cursor;
+    }
+
+    /** Makes all lanes accept the records from an earlier offset on. */
+    void rewindTo(long offset) {
+        startAt(offset);
+        all().forEach(lane -> lane.rewindTo(offset));
+    }
+
+    /** Adds a whole batch to one lane, which owns it from now on. */
+    void addTo(Lane lane, SourceBatch batch) {
+        lane.add(batch);
+        startAt(batch.nextOffset());
+    }
+
+    /** Copies the records of the next batch to their lanes. Above {@code maxBytes}, each lane keeps only its share. */
+    void split(SourceBatch batch, long round, long maxBytes) {
+        long shareBytes = sizeBytes() > maxBytes ? maxBytes / byWriter.size() : Long.MAX_VALUE;
+        Map<Lane, SourceBatch> taken = new HashMap<>();
+        Map<Lane, Long> skippedFrom = new HashMap<>();
+        RecordBatch records = batch.records();
+        for (int index = 0; index < records.count(); index++) {
+            long offset = batch.offset(index);
+            Lane lane = of(writerOf(records, index));
+            if (lane.addedOffset() < cursor || offset < lane.addedOffset()) {
+                continue;
+            }
+            if (lane.sizeBytes() > shareBytes) {
+                skippedFrom.putIfAbsent(lane, offset);
+            } else {
+                taken.computeIfAbsent(lane, any -> SourceBatch.from(batch.partition(), offset, round))
+                        .add(batch, index);
+            }
+        }
+        for (Lane lane : all()) {
+            SourceBatch part = taken.get(lane);
+            if (part != null) {
+                part.end(batch.nextOffset(), 0);
+                lane.add(part);
+            } else if (lane.addedOffset() >= cursor) {
+                lane.advanceTo(Math.max(lane.addedOffset(), skippedFrom.getOrDefault(lane, batch.nextOffset())));
+            }
+        }
+        cursor = batch.nextOffset();
+        seenOffset = Math.max(seenOffset, cursor);
+    }
+
+    private long writerOf(RecordBatch records, int index) {
+        if (!isPacked) {
+            return PositionHeader.read(records.headers(index), ignored);
+        }
+        RowBlock block = PackedInput.blockOf(records, index);
+        return block == null ? PositionHeader.NO_WRITER : block.writer();
+    }
+
+    /**
+     * Moves the cursor to the first record that one of some lanes lacks.
+     *
+     * @return the offset to which the source has to seek, or -1
+     */
+    long readFor(List<Lane> wanted) {
+        long offset = wanted.stream().mapToLong(Lane::addedOffset).reduce(seenOffset, Math::min);
+        if (wanted.isEmpty() || offset == cursor) {
+            return -1;
+        }
+        cursor = offset;
+        return offset;
+    }
+}

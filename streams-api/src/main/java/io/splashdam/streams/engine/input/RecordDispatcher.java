@@ -1,0 +1,417 @@
+package io.splashdam.streams.engine.input;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.task.LocalPartitions;
+import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.GroupClock;
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.processor.TaskId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the records that a thread has read to its tasks, one at a time and in short {@linkplain TimeSlice time slices}
+ * (ADR 60).
+ *
+ * <pre>
+ *   add ─► RecordQueue ─┐ oldest first
+ *   add ─► RecordQueue ─┴─► task ─► in-memory partitions ─► task        empty at the end of each time slice
+ * </pre>
+ *
+ * <p>Owned by the stream thread. Methods that run tasks throw an {@link OperatorFailure} if the user's code fails.
+ */
+public final class RecordDispatcher {
+    /** Exchanges are drained at least after so many records. */
+    private static final int MAX_RUN_RECORDS = 512;
+
+    // A partition is paused while its queue exceeds one of these: a limit for itself, and its share of the total.
+    private static final long MAX_QUEUE_BYTES = 1 << 20;
+    private static final long MAX_TOTAL_BYTES = 16 << 20;
+
+    // The results of workers have to be processed before the thread can close.
+    private static final long WORKER_RESULTS_BUDGET_MS = 250;
+    private static final int MAX_WORKER_RESULTS = 128 * 1024;
+
+    private final TimeSlice timeSlice;
+    private final LocalPartitions exchanges;
+    private final TaskMetricsRecorder metrics;
+    private final BooleanSupplier areOutputsFull;
+    private final InputContext context;
+    private final WriterProgress writerProgress;
+    private final InputWaits waits;
+    private final long maxWaitingBytes;
+    private final Map<TopicPartition, RecordQueue> queues = new LinkedHashMap<>();
+    private final Map<TopicPartition, Long> nextOffsets = new LinkedHashMap<>();
+    private final WorkLimit exchangeLimit = new WorkLimit(TimeSlice.DURATION_MS, 1, MAX_RUN_RECORDS);
+    private final WorkLimit workerLimit = new WorkLimit(WORKER_RESULTS_BUDGET_MS, 1, MAX_WORKER_RESULTS);
+    private List<ConnectedTasks> groups = List.of();
+    private List<Task> tasks = List.of();
+
+    /** The lanes for which records wait, by the first task that takes these records. As of the last {@link #prepareRead}. */
+    private final Map<Task, List<Lane>> awaited = new HashMap<>();
+
+    private boolean wasSliceFull;
+
+    /** The share of {@link #maxWaitingBytes} of each queue that has several lanes. */
+    private long maxSplitBytes;
+
+    private @Nullable WorkerPool workers;
+
+    /** The group with which the next time slice begins, so that a slow one does not keep the others from running. */
+    private int nextGroup;
+
+    // The state of the current time slice.
+    private boolean isSliceOver;
+    private int exchangedRecords;
+    private long exchangedNs;
+
+    public RecordDispatcher(
+            TaskPlan plan,
+            EngineConfig config,
+            LogClient logClient,
+            TimeSlice timeSlice,
+            LocalPartitions exchanges,
+            TaskMetricsRecorder metrics,
+            InputContext context,
+            BooleanSupplier areOutputsFull) {
+        this.context = context;
+        this.writerProgress = new WriterProgress(plan, logClient, context);
+        this.waits = new InputWaits(config.applicationId(), plan.order().graph());
+        this.maxWaitingBytes = config.maxWaitingBytes();
+        this.timeSlice = timeSlice;
+        this.exchanges = exchanges;
+        this.metrics = metrics;
+        this.areOutputsFull = areOutputsFull;
+    }
+
+    /** Lets partitions wait for each other. Without this call, only the records that have been added are ordered. */
+    public void attach(RecordSource source, Executor roundReader) {
+        context.attach(source);
+        writerProgress.attach(roundReader, timeSlice::wakeup);
+    }
+
+    public void setTime(long nowMs) {
+        context.setTime(nowMs);
+    }
+
+    /** Returns the modifiable queues by partition. {@link #arrange} must be called after a change. */
+    public Map<TopicPartition, RecordQueue> queues() {
+        return queues;
+    }
+
+    /** Sets the tasks whose records are ordered together. */
+    public void arrange(
+            Collection<Map<Task, SubTopology>> connected, BiConsumer<ConnectedTasks, Map<Task, SubTopology>> setClock) {
+        groups.forEach(waits::end);
+        tasks = connected.stream().flatMap(group -> group.keySet().stream()).toList();
+        Map<Task, List<RecordQueue>> byTask =
+                queues.values().stream().collect(Collectors.groupingBy(RecordQueue::task));
+        groups = connected.stream()
+                .map(group -> {
+                    ConnectedTasks made = new ConnectedTasks(
+                            group,
+                            topic -> exchanges.of(topic) != null,
+                            group.size() == 1
+                                    ? byTask.getOrDefault(
+                                            group.keySet().iterator().next(), List.of())
+                                    : queues.values(),
+                            context.mayWait());
+                    setClock.accept(made, group);
+                    return made;
+                })
+                .toList();
+
+        maxSplitBytes = maxWaitingBytes
+                / Math.max(
+                        1, queues.values().stream().filter(RecordQueue::isSplit).count());
+    }
+
+    /**
+     * Lets worker threads run the stateless tasks before a repartitioning in memory. Their results are processed at the
+     * end of a run whether or not older records remain, so tasks with several inputs must not depend on them.
+     */
+    public void startWorkers(int count) {
+        List<RecordQueue> stateless = groups.stream()
+                .filter(ConnectedTasks::allowsWorkers)
+                .flatMap(group -> group.queues().stream())
+                .filter(queue -> queue.task().isStateless())
+                .toList();
+        if (!stateless.isEmpty()) {
+            WorkerPool started = new WorkerPool(count, stateless.size(), workerLimit, timeSlice::wakeup);
+            stateless.forEach(queue -> queue.lanes().forEach(lane -> lane.runOn(started)));
+            workers = started;
+        }
+    }
+
+    /** Stops the workers. From now on, only the records for which they have called functions are processed. */
+    public void stopWorkers(OrderPlan order) {
+        if (workers != null) {
+            workers.close();
+        }
+        groups.forEach(group -> group.keepOnlyComputed(group.tasks().stream()
+                .anyMatch(task -> order.isOrdered(task.id().subtopology()))));
+    }
+
+    /** Adds a copy of a batch to the queue of its partition. */
+    public void add(SourceBatch batch) {
+        RecordQueue queue = queues.get(batch.partition());
+        if (queue == null) {
+            throw new IllegalStateException("Expected a task for " + batch.partition() + ", but found none");
+        }
+        queue.add(batch, maxSplitBytes);
+        writerProgress.onActivity();
+    }
+
+    /** Returns true if records have been added and not processed. */
+    public boolean hasQueued() {
+        return !queues.values().stream().allMatch(RecordQueue::isEmpty);
+    }
+
+    /** See {@code TaskEngine.isBusy}. Records that wait for promises may need the next commit of this very thread. */
+    public boolean isBusy() {
+        for (ConnectedTasks group : groups) {
+            if (!group.queues().stream().allMatch(RecordQueue::isEmpty)
+                    && group.awaited().stream().noneMatch(Lane::needsPromises)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Asks for the records and promises that waiting records need. Returns the partitions from which no more records should
+     * be read for now.
+     */
+    public Set<TopicPartition> prepareRead() {
+        refresh();
+        awaited.clear();
+        long maxBytes = Math.min(MAX_QUEUE_BYTES, MAX_TOTAL_BYTES / Math.max(1, queues.size()));
+        Set<TopicPartition> full = new HashSet<>();
+        for (ConnectedTasks group : groups) {
+            List<Lane> lanes = group.awaited();
+            waits.update(group, lanes, context.nowMs());
+            if (!lanes.isEmpty()) {
+                awaited.put(group.tasks().iterator().next(), lanes);
+            }
+            for (RecordQueue queue : group.queues()) {
+                // Skipping begins at the whole share, so a queue that is paused at a half rarely has to read again.
+                long limit = queue.isSplit() ? maxSplitBytes / 2 : maxBytes;
+                if (!queue.readFor(lanes) && queue.sizeBytes() > limit) {
+                    full.add(queue.partition());
+                }
+            }
+        }
+        if (roundDueInMs() == 0) {
+            writerProgress.begin(queues.values());
+        }
+        return full;
+    }
+
+    /** Returns the time in milliseconds after which {@link #prepareRead} has a round to begin. */
+    public long roundDueInMs() {
+        return awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises)
+                        || groups.stream().anyMatch(ConnectedTasks::followsWriters)
+                ? writerProgress.dueInMs(wasSliceFull)
+                : Long.MAX_VALUE;
+    }
+
+    private void refresh() {
+        writerProgress.finish(queues.values());
+        groups.forEach(ConnectedTasks::refresh);
+    }
+
+    /** Advances event time as far as it can without records. Returns true if that has forwarded some. */
+    public boolean advanceClocks() {
+        boolean hasForwarded = false;
+        writerProgress.finish(queues.values());
+        for (ConnectedTasks group : groups) {
+            GroupClock clock = group.clock();
+            if (clock != null) {
+                group.refresh();
+                group.queues().forEach(RecordQueue::checkIdle);
+                hasForwarded |= clock.advance();
+            }
+        }
+        return hasForwarded;
+    }
+
+    /** Returns true if later tasks need a commit to learn the time of these. */
+    public boolean hasUncommittedTimes() {
+        return clocks().anyMatch(clock -> clock.hasUncommitted(context.nowMs()));
+    }
+
+    /** Adds the offsets to {@link #nextOffsets} whose times have changed. */
+    public void commitTimes() {
+        clocks().flatMap(clock -> clock.onCommit(context.nowMs()).stream())
+                .forEach(partition -> nextOffsets.put(
+                        partition, Objects.requireNonNull(queues.get(partition)).position()));
+    }
+
+    private Stream<GroupClock> clocks() {
+        return groups.stream().flatMap(group -> Stream.ofNullable(group.clock()));
+    }
+
+    /** See {@code TaskEngine.checkTime}. */
+    public BooleanSupplier checkTime() {
+        long round = context.nextRound();
+        Map<RecordQueue, Long> ends = new HashMap<>();
+        writerProgress.onActivity();
+        return () -> groups.stream()
+                .filter(ConnectedTasks::followsWriters)
+                .flatMap(group -> group.queues().stream())
+                .filter(RecordQueue::isSplit)
+                .allMatch(queue -> writerProgress.finishedRound() >= round
+                        && queue.position() >= ends.computeIfAbsent(queue, RecordQueue::roundEndOffset));
+    }
+
+    /** Returns true if a record can be processed without waiting. */
+    public boolean hasNext() {
+        refresh();
+        for (ConnectedTasks group : groups) {
+            if (group.next() != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Processes records until the time slice is over, a commit is needed or none is ready. Returns their number. */
+    public int process(long nowMs) {
+        int records = 0;
+        writerProgress.finish(queues.values());
+        timeSlice.begin();
+        isSliceOver = false;
+        exchangedRecords = 0;
+        exchangedNs = 0;
+        for (int i = 0; i < groups.size() && !isSliceOver; i++) {
+            nextGroup %= groups.size();
+            records += process(groups.get(nextGroup++), nowMs);
+        }
+        workerLimit.record(exchangedRecords, exchangedNs);
+        wasSliceFull = isSliceOver;
+        if (records > 0) {
+            writerProgress.onActivity();
+        }
+        return records;
+    }
+
+    private int process(ConnectedTasks group, long nowMs) {
+        int records = 0;
+        group.refresh();
+        // Full stores do not end the time slice, so that one commit makes room in the stores of several tasks.
+        boolean isFull = false;
+        while (!isSliceOver && !isFull && group.next() != null) {
+            records += processRun(group);
+            drainExchanges();
+
+            isSliceOver |= timeSlice.isOver() || areOutputsFull.getAsBoolean();
+            isFull = areStoresFull(group.tasks());
+        }
+        if (records > 0) {
+            waits.end(group);
+        }
+        GroupClock clock = group.clock();
+        if (clock != null && records > 0) {
+            clock.advance();
+        }
+        for (RecordQueue queue : group.queues()) {
+            report(queue, nowMs);
+        }
+        return records;
+    }
+
+    /** Processes records until their results in the exchanges should be delivered. Returns their number. */
+    private int processRun(ConnectedTasks group) {
+        // Each exchanged record may add a change to a cache.
+        int maxExchanged = Math.max(1, Math.min(exchangeLimit.limit(), timeSlice.cacheRoom()));
+        int records = 0;
+        for (Lane lane = group.next(); lane != null; lane = group.next()) {
+            RecordQueue queue = lane.queue();
+            if (exchanges.count() > 0 && group.needsEmptyExchanges(queue)) {
+                exchanges.drain();
+            }
+            group.process(lane);
+            records++;
+            isSliceOver = timeSlice.isOver() || areOutputsFull.getAsBoolean();
+            if (isSliceOver || queue.task().isFull() || records == MAX_RUN_RECORDS || exchanges.isFull(maxExchanged)) {
+                break;
+            }
+        }
+        return records;
+    }
+
+    private void drainExchanges() {
+        int records = exchanges.count();
+        if (records > 0) {
+            long startNs = System.nanoTime();
+            exchanges.drain();
+            long elapsedNs = System.nanoTime() - startNs;
+            exchangeLimit.record(records, elapsedNs);
+            exchangedRecords += records;
+            exchangedNs += elapsedNs;
+        }
+    }
+
+    /** Returns true if the stores of a task have reached their heap limit. */
+    public boolean areStoresFull() {
+        return areStoresFull(tasks);
+    }
+
+    private static boolean areStoresFull(Collection<Task> tasks) {
+        for (Task task : tasks) {
+            if (task.isFull()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void report(RecordQueue queue, long nowMs) {
+        InputProgress progress = queue.takeProgress();
+        if (progress == null) {
+            return;
+        }
+        nextOffsets.put(queue.partition(), progress.nextOffset());
+        if (progress.count() > 0) {
+            queue.task().position().onProcessed(queue.partition(), progress.lastOffset());
+            metrics.consumed(queue, progress, nowMs);
+        }
+    }
+
+    /** Returns the modifiable next offsets of the partitions that have advanced since the map was cleared. */
+    public Map<TopicPartition, Long> nextOffsets() {
+        return nextOffsets;
+    }
+
+    /** Returns the tasks that hold records back because of {@code max.task.idle.ms}. */
+    public Set<TaskId> idlingTasks() {
+        return context.maxIdleMs() <= 0
+                ? Set.of()
+                : groups.stream()
+                        .filter(group -> group.awaited().stream()
+                                .anyMatch(lane -> lane.queue().isIdling()))
+                        .flatMap(group -> group.queues().stream())
+                        .filter(queue -> !queue.isEmpty())
+                        .map(queue -> queue.task().id())
+                        .collect(Collectors.toSet());
+    }
+}

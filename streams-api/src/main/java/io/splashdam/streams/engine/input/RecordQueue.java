@@ -1,0 +1,379 @@
+package io.splashdam.streams.engine.input;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.task.TaskInput;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.InputOrder;
+import io.splashdam.streams.engine.time.MergeState;
+import io.splashdam.streams.engine.time.PartitionClock;
+import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.PositionRule;
+import io.splashdam.streams.engine.time.Promise;
+import io.splashdam.streams.kstream.Watermarks;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the records of one partition that have been read from the log, in a {@link Lane} for each writer that the
+ * task has to tell apart. It commits the offset of the first record that waits, and how far each lane is beyond that.
+ *
+ * <p>Owned by the stream thread.
+ */
+public final class RecordQueue {
+    /**
+     * The entry in the metadata of an offset that is committed inside a block, or with the progress of writers; see
+     * {@link Origin#offsetOfRow}. It ties that progress to the offset, because MirrorMaker copies metadata to other offsets.
+     */
+    private static final String NEXT_ROW = CommitMetadata.OF_INPUT + "row";
+
+    private static final long NOT_EMPTY = Long.MIN_VALUE;
+
+    /** The objects and arrays of a batch without records. Live input can have a batch for each record. */
+    private static final long BATCH_BYTES = 400;
+
+    /** Earlier topologies have had other writers, but any producer can invent them too. */
+    private static final int MAX_UNKNOWN_WRITERS = 2_048;
+
+    private final Task task;
+    private final InputOrder order;
+    private final InputContext context;
+    private final Lanes lanes;
+    private final PartitionClock clock;
+
+    /** False if all records go to one lane. */
+    private boolean isSplit;
+
+    /** The lane of {@link PositionHeader#NO_WRITER}, once it exists. */
+    private @Nullable Lane unstamped;
+
+    private CommitMetadata committed = CommitMetadata.NONE;
+
+    /** The progress of the lanes that are created now. */
+    private long firstRow;
+
+    /** The first row that has not been processed, as of the last {@link #takeProgress}. */
+    private long reportedRow;
+
+    private boolean hasMoved;
+
+    /** The records before this offset were in the log when the round {@link #knownRound} began. */
+    private long knownOffset;
+
+    private long knownRound;
+    private long roundEndOffset;
+    private long emptySinceMs = NOT_EMPTY;
+
+    // See EndMarks.
+    private long endMark;
+    private boolean isOfEarlierEnd;
+
+    private InputProgress progress = new InputProgress();
+
+    /** @param watermarks null if the source has none */
+    public RecordQueue(Task task, InputOrder order, InputContext context, @Nullable Watermarks watermarks) {
+        this.task = task;
+        this.order = order;
+        this.context = context;
+        this.clock = new PartitionClock(order, task.id().subtopology(), watermarks, context, this::isEmpty);
+        this.lanes = new Lanes(this::newLane, order.kind() == InputOrder.Kind.PACKED);
+        this.isSplit = !order.writers().isEmpty();
+        order.writers().forEach(writer -> lanes.of(writer).awaitPromises(clock));
+        if (!isSplit) {
+            Lane only = lanes.of(PositionHeader.NO_WRITER);
+            if (order.isOrdered() && !context.knowsCurrentEnds()) {
+                only.awaitPromises(clock);
+            }
+        }
+    }
+
+    private Lane newLane(long writer) {
+        if (lanes.all().size() > order.writers().size() + MAX_UNKNOWN_WRITERS) {
+            throw new StartFailure(partition() + " has records of more than " + MAX_UNKNOWN_WRITERS
+                    + " unknown writers near offset " + lanes.seenOffset()
+                    + "; remove the header splashdam.position from copied records, or set processing.order=arrival");
+        }
+        PositionRule rule = order.rule(writer, context::isFuture);
+        TaskInput input = lanes.all().isEmpty() || rule instanceof PositionRule.OfWriter
+                ? task.source(order.topic())
+                : task.addSource(order.topic());
+        PackedInput packed = order.kind() == InputOrder.Kind.PACKED ? new PackedInput(input) : null;
+        Lane lane = new Lane(this, writer, input, rule, packed);
+        lane.startAt(new MergeState.Progress(
+                Math.max(firstRow, Origin.offsetOfRow(lanes.seenOffset(), 0)), TaskProgress.NONE));
+        unstamped = writer == PositionHeader.NO_WRITER ? lane : unstamped;
+        return lane;
+    }
+
+    public TopicPartition partition() {
+        return order.partition();
+    }
+
+    /** Returns the name of the topic in the topology. */
+    String topic() {
+        return order.topic();
+    }
+
+    public Task task() {
+        return task;
+    }
+
+    Collection<Lane> lanes() {
+        return lanes.all();
+    }
+
+    /**
+     * Returns the lane of the records without a position, if its next record precedes that of another lane in the log. It
+     * is not overtaken, because it may be an older value of the same key, from before the topic was ordered.
+     */
+    @Nullable
+    Lane unstampedBefore(Lane lane) {
+        Lane other = unstamped;
+        return isSplit && other != null && other.hasNext() && other.nextRow() < lane.nextRow() ? other : null;
+    }
+
+    boolean isOrdered() {
+        return order.isOrdered();
+    }
+
+    boolean isSplit() {
+        return isSplit;
+    }
+
+    public PartitionClock clock() {
+        return clock;
+    }
+
+    /** Continues from the metadata of the committed offset. Called before {@link #startAt}. */
+    public void resume(CommitMetadata metadata) {
+        committed = metadata;
+        task.resume(task.source(order.topic()), metadata);
+        clock.resume(metadata);
+        endMark = EndMarks.of(metadata);
+        isOfEarlierEnd = true;
+    }
+
+    /**
+     * Sets the offset of the first record.
+     *
+     * @param isCommitted false if the offset is not the one whose metadata has been resumed
+     */
+    public void startAt(long offset, boolean isCommitted) {
+        long row = committed.emittedMs().getOrDefault(NEXT_ROW, Origin.offsetOfRow(offset, 0));
+        boolean isResumed = isCommitted && Origin.blockOfRow(row) == offset;
+        firstRow = isResumed ? row : Origin.offsetOfRow(offset, 0);
+        reportedRow = firstRow;
+        lanes.startAt(offset);
+        Map<Long, MergeState.Progress> writers =
+                isResumed ? MergeState.decode(committed.order()).writers() : Map.of();
+        writers.keySet().forEach(lanes::of);
+        // Even if the order is no longer needed, some records behind the offset have been processed.
+        isSplit |= lanes.all().size() > 1 || writers.values().stream().anyMatch(each -> each.nextRow() > firstRow);
+        var others = new MergeState.Progress(firstRow, isSplit ? TaskProgress.NONE : clock.partitionTimeMs());
+        lanes.all().forEach(lane -> lane.startAt(writers.getOrDefault(lane.writer(), others)));
+        context.lags().advance(partition(), offset, InputLags.UNKNOWN_TIME);
+    }
+
+    public CommitMetadata commitMetadata(long offset) {
+        CommitMetadata metadata = clock.addEntries(task.commitMetadata(clock.partitionTimeMs()));
+        metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
+        long baseRow = Origin.offsetOfRow(offset, 0);
+        boolean isInBlock = Origin.blockOfRow(reportedRow) == offset && reportedRow > baseRow;
+        baseRow = isInBlock ? reportedRow : baseRow;
+        SortedMap<Long, MergeState.Progress> writers = new TreeMap<>();
+        for (Lane lane : lanes.all()) {
+            MergeState.Progress own = lane.progress();
+            long impliedMs = isSplit ? TaskProgress.NONE : clock.partitionTimeMs();
+            // The time of a writer that no longer exists would stay in the metadata for ever.
+            boolean isKnown = lane.needsPromises() || lane.writer() == PositionHeader.NO_WRITER;
+            long timeMs = isKnown && order.hasLogicalTime(lane.writer()) ? own.logicalTimeMs() : impliedMs;
+            long nextRow = isSplit ? own.nextRow() : baseRow;
+            if (nextRow > baseRow || timeMs != impliedMs) {
+                writers.put(lane.writer(), new MergeState.Progress(nextRow, timeMs));
+            }
+        }
+        metadata = isInBlock || !writers.isEmpty() ? metadata.with(NEXT_ROW, baseRow) : metadata;
+        return metadata.withOrder(new MergeState(task.frontier(), clock.outputTimes(), writers).encode());
+    }
+
+    /** Returns the offset to commit. */
+    public long position() {
+        return Origin.blockOfRow(reportedRow);
+    }
+
+    public long endMark() {
+        return endMark;
+    }
+
+    public void setEndMark(int operator) {
+        endMark = operator;
+        isOfEarlierEnd = false;
+    }
+
+    public void onInputEnded() {
+        isOfEarlierEnd = true;
+    }
+
+    /** Adds a copy of a batch. */
+    void add(SourceBatch batch, long maxBytes) {
+        if (isEmpty() && batch.records().count() > 0) {
+            context.lags().advance(partition(), batch.offset(0), batch.records().timestampMs(0));
+        }
+        if (order.refusesBlocks()) {
+            PackedInput.expectNoBlocks(batch);
+        }
+        if (isSplit && lanes.isRewound(batch)) {
+            lanes.rewindTo(batch.offset(0));
+            firstRow = Math.min(firstRow, Origin.offsetOfRow(batch.offset(0), 0));
+            knownOffset = 0;
+        }
+        if (order.isOrdered()
+                && order.writers().isEmpty()
+                && batch.records().count() > 0
+                && PositionHeader.isAmong(batch.records().headers(0))) {
+            context.reportUnknownWriter(partition().topic());
+        }
+        long round = batch.nextOffset() <= knownOffset ? knownRound : context.nextRound();
+        if (isSplit) {
+            lanes.split(batch, round, maxBytes);
+        } else {
+            lanes.addTo(lanes.of(PositionHeader.NO_WRITER), context.copy(batch, round));
+        }
+        hasMoved |= batch.records().count() == 0;
+        emptySinceMs = batch.records().count() > 0 ? NOT_EMPTY : emptySinceMs;
+    }
+
+    void recycle(SourceBatch batch) {
+        context.recycle(batch);
+    }
+
+    /** Passes the promises of a round to the lanes. */
+    void onRound(long round, long endOffset, Map<Long, Promise> byWriter) {
+        roundEndOffset = endOffset;
+        if (position() >= knownOffset) {
+            knownOffset = endOffset;
+            knownRound = round + 1;
+        }
+        for (Lane lane : lanes.all()) {
+            if (lane.needsPromises()) {
+                Promise promise = byWriter.getOrDefault(lane.writer(), Promise.ofProducers(round));
+                lane.clock().add(endOffset, order.hasLogicalTime(lane.writer()) ? promise.withoutPosition() : promise);
+            }
+        }
+    }
+
+    /** Returns the end that the partition had in the last round. */
+    long roundEndOffset() {
+        return roundEndOffset;
+    }
+
+    /** Returns true if an empty lane whose writer makes no promises need not be awaited. */
+    boolean hasNoMore(Lane lane) {
+        // A partition stays split when its writers are no longer awaited.
+        return !(isSplit && lanes.isBehind(lane)) && (!order.writers().isEmpty() || context.isReadToEnd(partition()));
+    }
+
+    /** Starts the time of {@link #isIdling} if the queue is empty. */
+    void checkEmpty() {
+        if (context.maxIdleMs() > 0
+                && emptySinceMs == NOT_EMPTY
+                && lanes.all().stream().noneMatch(Lane::hasNext)) {
+            emptySinceMs = context.nowMs();
+        }
+    }
+
+    /** See {@link PartitionClock#checkIdle}. */
+    void checkIdle() {
+        clock.checkIdle(() -> context.isAtEnd(partition()));
+    }
+
+    /** Returns true if a source partition has been empty for less than {@code max.task.idle.ms}. */
+    boolean isIdling() {
+        return context.maxIdleMs() > 0
+                && !isSplit
+                && (emptySinceMs == NOT_EMPTY || context.nowMs() - emptySinceMs < context.maxIdleMs());
+    }
+
+    /**
+     * Directs the source to the records that are needed next.
+     *
+     * @param awaitedByTask the lanes for which a record of the task waits
+     * @return true if the partition has to be read although the queue may be full
+     */
+    boolean readFor(List<Lane> awaitedByTask) {
+        if (!isSplit) {
+            return false;
+        }
+        List<Lane> awaited =
+                awaitedByTask.stream().filter(lane -> lane.queue().equals(this)).toList();
+        // Without any record, nothing waits, but skipped records would never be read.
+        List<Lane> wanted =
+                awaited.isEmpty() && lanes.all().stream().allMatch(Lane::isEmpty) ? List.copyOf(lanes.all()) : awaited;
+        long offset = lanes.readFor(wanted);
+        if (offset >= 0) {
+            context.seek(partition(), offset);
+        }
+        return !wanted.isEmpty();
+    }
+
+    /** Returns the memory that a batch takes. It is never 0, so that the size tells whether a lane is empty. */
+    static long sizeBytes(SourceBatch batch) {
+        return BATCH_BYTES + batch.records().sizeBytes();
+    }
+
+    long sizeBytes() {
+        return lanes.sizeBytes();
+    }
+
+    /** Returns true if all records that have been read are processed. */
+    boolean isEmpty() {
+        for (Lane lane : lanes.all()) {
+            if (!lane.isEmpty() || lanes.isBehind(lane)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Called by a lane for each record that it passes to the task. */
+    void onProcessed(long offset, long timestampMs) {
+        clock.onProcessed(offset, timestampMs);
+        progress.add(offset, timestampMs);
+    }
+
+    /** Returns what has been processed since the last call, or null if that is nothing. */
+    @Nullable
+    InputProgress takeProgress() {
+        Lane first = null;
+        for (Lane lane : lanes.all()) {
+            first = first == null || lane.nextRow() < first.nextRow() ? lane : first;
+        }
+        if (first == null) {
+            return null;
+        }
+        // A writer without a lane may have records from the seen offset on.
+        long unseenRow = Math.max(firstRow, Origin.offsetOfRow(lanes.seenOffset(), 0));
+        long nextRow = isSplit ? Math.min(first.nextRow(), unseenRow) : first.nextRow();
+        if (nextRow == reportedRow && progress.count() == 0 && !hasMoved) {
+            return null;
+        }
+        reportedRow = nextRow;
+        hasMoved = false;
+        InputProgress taken = progress;
+        progress = new InputProgress();
+        taken.advance(position());
+
+        endMark = isOfEarlierEnd && taken.count() > 0 ? 0 : endMark;
+        context.lags().advance(partition(), position(), first.nextLogTimestampMs(taken.maxTimestampMs()));
+        return taken;
+    }
+}

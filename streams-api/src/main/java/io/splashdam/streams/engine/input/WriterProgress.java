@@ -1,0 +1,225 @@
+package io.splashdam.streams.engine.input;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.operator.WaitingRecords;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.task.CallMarks;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.Frontier;
+import io.splashdam.streams.engine.time.MergeState;
+import io.splashdam.streams.engine.time.PipelineGraph.Part;
+import io.splashdam.streams.engine.time.Promise;
+import io.splashdam.streams.engine.time.UpstreamProgress;
+import io.splashdam.streams.engine.time.UpstreamProgress.Committed;
+import io.splashdam.streams.engine.time.UpstreamProgress.Input;
+import io.splashdam.streams.engine.time.WatermarkInput;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the log how far the writers of a thread's inputs are, while records wait for them; see {@link Frontier}. A round
+ * reads the committed offsets of all upstream tasks, and then the ends of their topics.
+ *
+ * <p>Owned by the stream thread, which never waits for a round. One round at a time runs on another thread, and owns the
+ * fields that only {@link #read} uses.
+ */
+final class WriterProgress {
+    private static final Logger log = LoggerFactory.getLogger(WriterProgress.class);
+
+    // The pause between two rounds is a quarter of the time for which nothing has been processed, within these bounds.
+    private static final long MIN_PAUSE_MS = 2;
+    private static final long MAX_PAUSE_MS = 100;
+
+    /** The pause while the thread has other records to process. */
+    private static final long BUSY_PAUSE_MS = 50;
+
+    /** If the ends take longer, a topic may have been deleted. */
+    private static final int ENDS_TIMEOUT_MS = 1_000;
+
+    /** The topics of other applications may grow, and retention may delete their first records. */
+    private static final long PARTITION_COUNTS_AGE_MS = 10_000;
+
+    private final TaskPlan plan;
+    private final LogClient logClient;
+    private final InputContext context;
+    private Executor executor = Runnable::run;
+    private Runnable wakeup = () -> {};
+    private @Nullable CompletableFuture<Result> running;
+    private long endedMs;
+    private long activeMs;
+    private boolean isFailing;
+    private long finishedRound;
+
+    private final Map<String, Integer> partitionCounts = new HashMap<>();
+    private final Map<TopicPartition, Long> beginningOffsets = new HashMap<>();
+    private final UpstreamProgress upstream;
+    private long countedAtMs;
+
+    /** A topic of the log, and the sub-topology that merges its writers. */
+    private record Merged(String topic, Part reader, List<Part> writers) {}
+
+    /** @param promises by topic and writer */
+    private record Result(long round, Map<TopicPartition, Long> ends, Map<String, Map<Long, Promise>> promises) {}
+
+    WriterProgress(TaskPlan plan, LogClient logClient, InputContext context) {
+        this.plan = plan;
+        this.logClient = logClient;
+        this.context = context;
+        this.upstream = new UpstreamProgress(plan.order(), plan.upstreamTasks());
+    }
+
+    void attach(Executor reader, Runnable onResult) {
+        executor = reader;
+        wakeup = onResult;
+    }
+
+    /** Called when records have arrived or have been processed. */
+    void onActivity() {
+        activeMs = context.nowMs();
+    }
+
+    /** Returns the last round whose promises the queues have. */
+    long finishedRound() {
+        return finishedRound;
+    }
+
+    /** Returns the time until the next round may begin, in milliseconds. */
+    long dueInMs(boolean isBusy) {
+        long nowMs = context.nowMs();
+        long pauseMs = isBusy || isFailing
+                ? BUSY_PAUSE_MS
+                : Math.max(MIN_PAUSE_MS, Math.min(MAX_PAUSE_MS, Math.abs(nowMs - activeMs) / 4));
+        return running != null ? Long.MAX_VALUE : Math.max(0, pauseMs - Math.abs(nowMs - endedMs));
+    }
+
+    /** Begins a round for those of the queues that need promises. */
+    void begin(Collection<RecordQueue> queues) {
+        List<RecordQueue> asking = queues.stream()
+                .filter(queue -> queue.lanes().stream().anyMatch(Lane::needsPromises))
+                .toList();
+        Set<TopicPartition> own = asking.stream().map(RecordQueue::partition).collect(Collectors.toSet());
+        Set<Merged> merged = asking.stream()
+                .map(queue -> new Merged(
+                        queue.partition().topic(),
+                        plan.order().part(queue.task().id().subtopology()),
+                        plan.order().awaitedWriters(queue.topic())))
+                .filter(each -> !each.writers.isEmpty())
+                .collect(Collectors.toSet());
+        long round = context.beginRound();
+        long nowMs = context.nowMs();
+        running = CompletableFuture.supplyAsync(() -> read(round, own, merged, nowMs), executor);
+        var unused = running.whenComplete((result, failure) -> wakeup.run());
+    }
+
+    /** Passes the result of a round to the queues, if there is one. */
+    void finish(Collection<RecordQueue> queues) {
+        CompletableFuture<Result> done = running;
+        if (done == null || !done.isDone()) {
+            return;
+        }
+        running = null;
+        endedMs = context.nowMs();
+        try {
+            Result result = done.join();
+            for (RecordQueue queue : queues) {
+                Long end = result.ends.get(queue.partition());
+                if (end != null) {
+                    queue.onRound(
+                            result.round,
+                            end,
+                            result.promises.getOrDefault(queue.partition().topic(), Map.of()));
+                }
+            }
+            finishedRound = result.round;
+            isFailing = false;
+        } catch (CompletionException e) {
+            if (!isFailing) {
+                log.warn("Records wait, because the progress of their writers cannot be read: {}", e.getMessage());
+            }
+            isFailing = true;
+        }
+    }
+
+    private Result read(long round, Set<TopicPartition> own, Set<Merged> merged, long nowMs) {
+        Map<String, Set<String>> topics = upstream.topics(merged.stream().flatMap(each -> each.writers.stream()));
+        Map<Input, Committed> commits = new HashMap<>();
+        topics.forEach((id, ofApplication) -> logClient.latestCommits(id).forEach((partition, commit) -> {
+            if (ofApplication.contains(partition.topic())) {
+                CommitMetadata metadata = CommitMetadata.decode(commit.metadata());
+                WaitingRecords.Summary calls = CallMarks.of(metadata);
+                commits.put(
+                        new Input(id, partition),
+                        new Committed(
+                                commit.offset(),
+                                metadata.partitionTimeMs(),
+                                MergeState.decodeOfTask(metadata.order()),
+                                calls != null && calls.isOrdered()));
+            }
+        }));
+        if (Math.abs(nowMs - countedAtMs) > PARTITION_COUNTS_AGE_MS) {
+            countedAtMs = nowMs;
+            beginningOffsets.clear();
+            partitionCounts.clear();
+        }
+        Map<TopicPartition, Long> ends =
+                readEnds(own, topics.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+        topics.forEach((id, ofApplication) -> ends.forEach((partition, end) -> {
+            if (end > 0 && ofApplication.contains(partition.topic())) {
+                commits.computeIfAbsent(new Input(id, partition), any -> atBeginning(partition));
+            }
+        }));
+        upstream.advance(new UpstreamProgress.Round(round, commits, ends));
+        Map<String, Map<Long, Promise>> promises = new HashMap<>();
+        merged.forEach(each -> promises.put(each.topic, upstream.promises(each.topic, each.reader)));
+        // A queue of a task that has arrived since then has other writers.
+        Map<TopicPartition, Long> ownEnds = new HashMap<>();
+        own.forEach(partition -> ownEnds.put(partition, ends.getOrDefault(partition, 0L)));
+        return new Result(round, ownEnds, promises);
+    }
+
+    private Map<TopicPartition, Long> readEnds(Set<TopicPartition> own, Set<String> upstreamTopics) {
+        try {
+            return logClient.logEndOffsets(existing(own, upstreamTopics), ENDS_TIMEOUT_MS);
+        } catch (RuntimeException e) {
+            partitionCounts.clear();
+            return logClient.logEndOffsets(existing(own, upstreamTopics));
+        }
+    }
+
+    private Set<TopicPartition> existing(Set<TopicPartition> own, Set<String> upstreamTopics) {
+        Set<TopicPartition> partitions = new HashSet<>(own);
+        partitions.removeIf(partition -> partitionCount(partition.topic()) < 0);
+        for (String topic : upstreamTopics) {
+            IntStream.range(0, partitionCount(topic))
+                    .forEach(number -> partitions.add(new TopicPartition(topic, number)));
+        }
+        return partitions;
+    }
+
+    /** A missing topic is looked for again, because another application may create its repartition topics later. */
+    private int partitionCount(String topic) {
+        return partitionCounts.compute(
+                topic, (any, known) -> known != null && known > 0 ? known : logClient.partitionCount(topic));
+    }
+
+    private Committed atBeginning(TopicPartition partition) {
+        return new Committed(
+                beginningOffsets.computeIfAbsent(partition, logClient::beginningOffset),
+                WatermarkInput.NONE,
+                MergeState.NONE,
+                false);
+    }
+}

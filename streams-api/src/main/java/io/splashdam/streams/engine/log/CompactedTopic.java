@@ -1,0 +1,44 @@
+package io.splashdam.streams.engine.log;
+
+import io.splashdam.broker.failure.FormatVersion;
+import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.plan.StartFailure;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Reads a small compacted topic with one partition, whose keys and values are text. */
+public final class CompactedTopic {
+    private CompactedTopic() {}
+
+    /**
+     * Returns the last committed value of each key in a topic of an application or pipeline. The topic must exist.
+     *
+     * @throws StartFailure if the topic has a newer format
+     */
+    public static Map<String, String> read(LogClient logClient, String topic) {
+        Map<String, String> values = read(logClient, topic, 0);
+        FormatVersion.APPLICATION.check("Topic " + topic, values.remove(FormatVersion.KEY), StartFailure::new);
+        return values;
+    }
+
+    /** Returns the last committed value of each key in a partition of any topic. */
+    public static Map<String, String> read(LogClient logClient, String topic, int partition) {
+        Map<String, String> values = new LinkedHashMap<>();
+        try (ChangelogReader reader = logClient.changelog(topic, partition)) {
+            long at = reader.beginningOffset();
+            while (at < reader.endOffset()) {
+                at = reader.read(at, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> {
+                    String name = new String(key, keyAt, keyLength, StandardCharsets.UTF_8);
+                    if (valueLength < 0) {
+                        values.remove(name);
+                    } else {
+                        values.put(name, new String(value, valueAt, valueLength, StandardCharsets.UTF_8));
+                    }
+                });
+                at = at == ChangelogReader.DELETED ? reader.beginningOffset() : at;
+            }
+        }
+        return values;
+    }
+}

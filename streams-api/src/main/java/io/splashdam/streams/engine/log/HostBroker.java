@@ -1,0 +1,26 @@
+package io.splashdam.streams.engine.log;
+
+import io.splashdam.broker.access.HttpUsers;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the broker in whose process an application runs. Thread-safe. */
+public interface HostBroker {
+    int nodeId();
+
+    /** Returns the directory for the state of applications, or null if the broker keeps its data in memory. */
+    @Nullable
+    Path stateDirectory();
+
+    /** Returns the users with READ on a group. Clients may need a login even if the nodes do not. */
+    HttpUsers readersOf(String group);
+
+    /** Returns the settings with which serdes reach the broker's schema registry. They are empty if it has none. */
+    default Map<String, ?> registrySettings() {
+        return Map.of();
+    }
+
+    /** Runs an action before the broker is closed. Returns an action that cancels this. */
+    Runnable beforeClose(Runnable action);
+}

@@ -1,0 +1,333 @@
+package io.splashdam.streams.engine.log;
+
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.console.PushedReports;
+import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.StartFailure;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives an application access to the log on which it runs, for example an embedded broker or a Kafka cluster. All
+ * methods may be called by any thread.
+ */
+public interface LogClient {
+    /** The default of {@code transaction.timeout.ms}, as in Kafka Streams. */
+    int TRANSACTION_TIMEOUT_MS = 10_000;
+
+    /** The key of the number of replicas among the settings of a topic. */
+    String REPLICATION_FACTOR = "replication.factor";
+
+    /** Returns the {@code exchange} of a new application whose settings do not contain one. */
+    default ExchangeMode defaultExchange() {
+        return ExchangeMode.LOCAL;
+    }
+
+    /** Returns true if the application has changed how the producer chooses the partition of a key. */
+    default boolean hasOwnPartitioner() {
+        return false;
+    }
+
+    /** Returns true if instances of an application are known to run, with any exchange. */
+    default boolean hasInstances(String applicationId) {
+        return false;
+    }
+
+    /**
+     * Returns the client that an application with these settings uses. They apply to Kafka's clients, unless this
+     * client has its own value.
+     *
+     * @throws StartFailure if a setting would change records or their partitions, but cannot have an effect on this log
+     */
+    default LogClient withSettings(Map<String, ?> settings) {
+        return this;
+    }
+
+    /** Returns the broker in whose process the application runs, or null if it runs elsewhere. */
+    default @Nullable HostBroker host() {
+        return null;
+    }
+
+    /** Returns the id of the log. Stores that were filled from another log are detected by it. */
+    String logId();
+
+    /** Returns the number of partitions of a topic, or -1 if the topic does not exist. */
+    int partitionCount(String topic);
+
+    /**
+     * Asks the brokers to create a topic as they do for a producer, if {@code auto.create.topics.enable} allows it. Returns
+     * false if the topic still does not exist.
+     */
+    default boolean autoCreate(String topic) {
+        return false;
+    }
+
+    /**
+     * Returns the id of a topic in the format of {@link java.util.UUID}, or an empty string if it is unknown. A topic that is deleted and created again gets a
+     * new id.
+     */
+    default String topicId(String topic) {
+        return "";
+    }
+
+    /** Returns true if a topic is known to have been deleted and created again since this client first read it. */
+    default boolean isCreatedAgain(String topic) {
+        return false;
+    }
+
+    /** Returns the names of all topics except the log's internal ones. */
+    Set<String> topics();
+
+    /**
+     * Creates a topic unless it exists.
+     *
+     * @param partitions the number of partitions, or -1 for the default of the brokers
+     * @param config topic settings by their Kafka names. It may also contain {@link #REPLICATION_FACTOR}
+     */
+    void createTopicIfAbsent(String topic, int partitions, Map<String, String> config);
+
+    /** Adds partitions to an existing topic unless it has that many. Returns when {@link #partitionCount} includes them. */
+    default void growTopic(String topic, int partitions) {
+        throw new UnsupportedOperationException("Expected a log that can add partitions to " + topic);
+    }
+
+    /** Returns the settings in effect for an existing topic and its {@link #REPLICATION_FACTOR}, as far as they are known. */
+    default Map<String, String> topicSettings(String topic) {
+        return Map.of();
+    }
+
+    /**
+     * Returns a new source. It reads only committed records, unless {@code guarantee} and the settings of this client
+     * allow others.
+     */
+    RecordSource source(ProcessingGuarantee guarantee);
+
+    /** Returns a new source like {@link #source}, for the topics of global stores. */
+    default RecordSource globalSource(ProcessingGuarantee guarantee) {
+        return source(guarantee);
+    }
+
+    /**
+     * Returns a new transaction.
+     *
+     * @param applicationId the group whose offsets are committed
+     * @param taskGroup the name of the sub-topologies that commit together, the same in every run; together with the
+     *     application id it identifies the transaction, so that earlier runs and other instances are fenced
+     */
+    OutputTransaction transaction(String applicationId, String taskGroup, ProcessingGuarantee guarantee);
+
+    /**
+     * Returns the maximum time in milliseconds that records wait for a commit after all input has been read, unless the
+     * application's settings contain it.
+     *
+     * @param busyIntervalMs the commit interval while there is more input to read
+     */
+    default long idleCommitIntervalMs(ProcessingGuarantee guarantee, long busyIntervalMs) {
+        return busyIntervalMs;
+    }
+
+    /** Returns the maximum size of a transaction. The application commits before it is reached. */
+    default long maxTransactionBytes() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Returns how long a transaction may take, in milliseconds. The application stays well below it. */
+    default long transactionTimeoutMs() {
+        return TRANSACTION_TIMEOUT_MS;
+    }
+
+    /** Opens a partition of a changelog for reading. */
+    ChangelogReader changelog(String topic, int partition);
+
+    /** Returns the ids of the wanted groups that this client may describe. */
+    default List<String> groups(Predicate<String> isWanted) {
+        return List.of();
+    }
+
+    /**
+     * Returns the committed offsets of the group. Waits until no open transaction can change them. A partition without
+     * a committed offset is missing in the result.
+     */
+    Map<TopicPartition, Long> committedOffsets(String applicationId);
+
+    /**
+     * Returns the metadata of a group's offsets in the given partitions, which is empty for a partition without an
+     * offset. Returns no entries if the log's transactions do not keep metadata.
+     */
+    default Map<TopicPartition, String> committedMetadata(String applicationId, Set<TopicPartition> partitions) {
+        return Map.of();
+    }
+
+    /**
+     * Returns offsets like {@link #committedOffsets}, but does not wait for open transactions, which may still increase
+     * the offsets.
+     */
+    default Map<TopicPartition, Long> latestCommittedOffsets(String applicationId) {
+        return committedOffsets(applicationId);
+    }
+
+    /** A committed offset and its metadata. */
+    record Commit(long offset, String metadata) {}
+
+    /** Returns {@link #latestCommittedOffsets} with their metadata, which may be of a later commit. */
+    default Map<TopicPartition, Commit> latestCommits(String applicationId) {
+        Map<TopicPartition, Long> offsets = latestCommittedOffsets(applicationId);
+        Map<TopicPartition, String> metadata = committedMetadata(applicationId, offsets.keySet());
+        Map<TopicPartition, Commit> commits = new HashMap<>();
+        offsets.forEach((partition, offset) ->
+                commits.put(partition, new Commit(offset, metadata.getOrDefault(partition, ""))));
+        return commits;
+    }
+
+    /**
+     * Returns the committed offsets of those partitions that no open transaction can change. The value is empty if the
+     * group has not committed an offset of the partition.
+     */
+    default Map<TopicPartition, OptionalLong> stableOffsets(String applicationId, Set<TopicPartition> partitions) {
+        Map<TopicPartition, Long> committed = committedOffsets(applicationId);
+        Map<TopicPartition, OptionalLong> offsets = new HashMap<>();
+        partitions.forEach(partition -> {
+            Long offset = committed.get(partition);
+            offsets.put(partition, offset == null ? OptionalLong.empty() : OptionalLong.of(offset));
+        });
+        return offsets;
+    }
+
+    /** Returns the log start offset of a partition. */
+    long beginningOffset(TopicPartition partition);
+
+    /**
+     * Returns the offset of the first committed record with this timestamp or a later one, or the end offset if there
+     * is none.
+     */
+    long offsetForTime(TopicPartition partition, long timestampMs);
+
+    /** Returns the offset after the last committed record of a partition. */
+    long endOffset(TopicPartition partition);
+
+    /** Returns true if a topic exists and is not empty. Records of aborted transactions count too. */
+    default boolean hasRecords(String topic) {
+        return IntStream.range(0, partitionCount(topic))
+                .mapToObj(number -> new TopicPartition(topic, number))
+                .anyMatch(partition -> endOffset(partition) > beginningOffset(partition));
+    }
+
+    /** Returns the log end offsets of the partitions, including records that are not committed yet. */
+    default Map<TopicPartition, Long> logEndOffsets(Set<TopicPartition> partitions) {
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        partitions.forEach(partition -> ends.put(partition, endOffset(partition)));
+        return ends;
+    }
+
+    /** Like {@link #logEndOffsets(Set)}, but may fail after a short time, as when a topic has been deleted. */
+    default Map<TopicPartition, Long> logEndOffsets(Set<TopicPartition> partitions, int timeoutMs) {
+        return logEndOffsets(partitions);
+    }
+
+    /** Returns {@link InputLags#measure} for the ends of this log. */
+    default Map<TopicPartition, InputLags.Lag> measure(InputLags lags, long timeoutMs) {
+        return lags.measure(this::logEndOffsets, timeoutMs);
+    }
+
+    /**
+     * Requests the deletion of records before these offsets, and does not wait for it. If a request fails, a later call
+     * repeats it.
+     */
+    default void deleteBefore(Map<TopicPartition, Long> offsets) {}
+
+    /** Like {@link #deleteBefore}, up to the first record that has the given timestamp or a later one. */
+    default void deleteOlder(Map<TopicPartition, Long> timestampsMs) {}
+
+    /**
+     * Returns true if several instances can share an application's tasks as members of a group. Otherwise a single
+     * instance runs all tasks.
+     */
+    default boolean hasGroups() {
+        return false;
+    }
+
+    /**
+     * Returns a new member of the application's group, which shares the tasks with the other members.
+     *
+     * @param number the number of the member in this process, from 1
+     */
+    default GroupMember member(
+            String applicationId, int number, ProcessingGuarantee guarantee, GroupMember.Context context) {
+        throw new IllegalStateException("Expected a log that supports groups, but this one does not");
+    }
+
+    /**
+     * Joins the election among the instances that run the same work. Returns null if this log expects only one instance.
+     *
+     * @param work identifies the work in the cluster, for example an application id
+     */
+    default @Nullable Election election(String work) {
+        return election(work, "");
+    }
+
+    /** Joins an election like {@link #election(String)}. If this instance wins, the others learn its {@code host:port}. */
+    default @Nullable Election election(String work, String server) {
+        return null;
+    }
+
+    /**
+     * Returns a client that has {@linkplain #election elections} if several processes can use this log. An instance then
+     * stands by for work that cannot be shared, instead of replacing the instance that does it.
+     *
+     * @param topic a topic that the client may describe, to which the members of an election subscribe. It is not read
+     */
+    default LogClient withElections(String topic) {
+        return this;
+    }
+
+    /**
+     * Shows that work runs which takes part neither in a group nor in an election, so that {@code splashdam reset} can
+     * refuse it. The {@link #presenceGroup} has a member until the returned action is run.
+     */
+    default Runnable showPresence(String work) {
+        return () -> {};
+    }
+
+    /** Sends reports to the console of brokers in other processes, if they have one, until the returned action is run. */
+    default Runnable pushReports(Supplier<PushedReports> source) {
+        return () -> {};
+    }
+
+    /** Returns the name of the group of {@link #showPresence}. */
+    static String presenceGroup(String work) {
+        return work + "-running";
+    }
+
+    /** Returns those of the partitions to which an open transaction has written. */
+    default Set<TopicPartition> inOpenTransactions(Set<TopicPartition> partitions) {
+        return Set.of();
+    }
+
+    /** Aborts the open transactions on these partitions and fences their producers. */
+    default void abortOpenTransactions(Set<TopicPartition> partitions) {}
+
+    /** Registers a user of this client. Its connections stay open until every user has called {@link #close}. */
+    default void retain() {}
+
+    /**
+     * Closes the connections if no other {@linkplain #retain user} is registered. A later call of another method opens
+     * them again.
+     */
+    default void close() {}
+
+    /** Returns the users who may query the state of an application: those with READ on its group. */
+    default HttpUsers readersOf(String applicationId) {
+        return HttpUsers.EVERYONE;
+    }
+}

@@ -1,0 +1,89 @@
+package io.splashdam.streams.engine.log;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.task.Outputs;
+import java.util.Map;
+
+/**
+ * Collects the records and offsets of a commit and writes them atomically to the log. Used by one thread.
+ *
+ * <p>After {@link #commit} or {@link #abort} it is empty and can be used for the next commit.
+ */
+public interface OutputTransaction extends Outputs, AutoCloseable {
+    /**
+     * Fences an earlier run with the same name and waits until its open transaction has ended. Must be called once,
+     * before the first use and before offsets and changelog ends are read, because they can still change until then.
+     */
+    default void open() {}
+
+    /** Sets the offsets from which the application's group continues after this commit. */
+    void offsets(Map<TopicPartition, Long> nextOffsets);
+
+    /**
+     * Sets offsets that have not changed, because nothing has been read since the last commit. They identify the group
+     * member that commits. They cannot be used to find out whether the commit succeeded.
+     */
+    default void unchangedOffsets(Map<TopicPartition, Long> offsets) {
+        offsets(offsets);
+    }
+
+    /**
+     * Sets the metadata of offsets in this commit. Only logs that {@linkplain LogClient#committedMetadata keep metadata}
+     * get this call.
+     */
+    default void offsetMetadata(Map<TopicPartition, String> metadata) {
+        throw new IllegalStateException("Expected a log that keeps the metadata of offsets");
+    }
+
+    /** Returns the size of the collected records in bytes. */
+    long bufferedBytes();
+
+    /**
+     * Commits, and waits until all records are as durable as their topics require.
+     *
+     * @return the offset after the last record of each partition that was written
+     * @throws CommitFailure if nothing was written; a new engine can process the records again
+     * @throws RuntimeException if processing cannot continue, for example because another instance has taken over
+     */
+    Map<TopicPartition, Long> commit();
+
+    /** Represents a commit that has begun. Owned by the thread of the transaction. */
+    interface PendingCommit {
+        /** Returns true if {@link #await} does not have to wait. */
+        boolean isComplete();
+
+        /**
+         * Waits for the commit and returns its result, or throws the exceptions of {@link OutputTransaction#commit}.
+         * Must be called once.
+         */
+        Map<TopicPartition, Long> await();
+    }
+
+    /**
+     * Begins a commit like {@link #commit}, but may return before it is durable. Records that are added from now on
+     * belong to the next commit, which may begin after this one has been awaited.
+     *
+     * @param onCompletion called by any thread when {@link PendingCommit#await} no longer has to wait; not called if it never
+     *     had to
+     */
+    default PendingCommit beginCommit(Runnable onCompletion) {
+        Map<TopicPartition, Long> written = commit();
+        return new PendingCommit() {
+            @Override
+            public boolean isComplete() {
+                return true;
+            }
+
+            @Override
+            public Map<TopicPartition, Long> await() {
+                return written;
+            }
+        };
+    }
+
+    /** Discards the collected records and offsets. No commit may be pending. */
+    void abort();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,68 @@
+package io.splashdam.streams.engine.log;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads records from the log. Used by one thread, except {@link #wakeup}. */
+public interface RecordSource extends AutoCloseable {
+    /**
+     * Replaces {@link OutOfRangePolicy#skippingDeleted}. Must be called before {@link #assign}. The source reports each
+     * new position with an empty batch, so that it is committed.
+     */
+    default void setOutOfRangePolicy(OutOfRangePolicy policy) {}
+
+    /** Starts to read a partition from {@code offset}. */
+    void assign(TopicPartition partition, long offset);
+
+    /** Continues an assigned partition at another offset. Records that have been fetched from it are discarded. */
+    void seek(TopicPartition partition, long offset);
+
+    /**
+     * Returns the next records of one of the assigned partitions, in the order of their offsets. Only committed records
+     * are returned. The batch is valid until the next call.
+     *
+     * @param timeoutMs the maximum time to wait for records
+     * @return null if there are no records
+     */
+    @Nullable
+    SourceBatch poll(long timeoutMs);
+
+    /** Returns true if the next {@link #poll} returns records that the source holds already, without asking the log. */
+    default boolean hasFetched() {
+        return false;
+    }
+
+    /**
+     * Returns false if the log may have records of a partition that have not been returned yet. If records are ordered
+     * by timestamp, other partitions wait for them (KIP-695).
+     */
+    boolean isReadToEnd(TopicPartition partition);
+
+    /** Returns false if {@link #isReadToEnd} tells only what was true at the last fetch. */
+    default boolean knowsCurrentEnds() {
+        return true;
+    }
+
+    /**
+     * Tests for the end of a partition like {@link #isReadToEnd}, but checks the current state of the log instead of
+     * that of the last read. This may take a while, so it is called only for important decisions.
+     */
+    default boolean isAtEnd(TopicPartition partition) {
+        return isReadToEnd(partition);
+    }
+
+    /** Returns true if records are known to be on their way, although the last poll has returned none. */
+    default boolean hasBacklog() {
+        return false;
+    }
+
+    /** Pauses these partitions and resumes all others. Records that have already been fetched may still be returned. */
+    void pause(Set<TopicPartition> partitions);
+
+    /** Makes a waiting {@link #poll} return soon. May be called by any thread. */
+    void wakeup();
+
+    @Override
+    void close();
+}

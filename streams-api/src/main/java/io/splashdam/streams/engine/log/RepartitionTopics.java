@@ -1,0 +1,55 @@
+package io.splashdam.streams.engine.log;
+
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Creates and checks the repartition topics of an application. They do not exist with {@code exchange=local}. */
+public final class RepartitionTopics {
+    /**
+     * The same settings as in Kafka Streams: records never expire, and the application deletes them after processing.
+     */
+    public static final Map<String, String> SETTINGS = Map.of(
+            "cleanup.policy", "delete",
+            "retention.ms", "-1",
+            "segment.bytes", "52428800",
+            "message.timestamp.type", "CreateTime");
+
+    private final String applicationId;
+    private final LogClient logClient;
+    private final Map<String, String> settings = new HashMap<>(SETTINGS);
+
+    /** @param settings the application's topic settings, which override the defaults */
+    public RepartitionTopics(String applicationId, LogClient logClient, Map<String, String> settings) {
+        this.applicationId = applicationId;
+        this.logClient = logClient;
+        this.settings.putAll(settings);
+    }
+
+    /**
+     * Creates the missing repartition topics.
+     *
+     * @throws StartFailure if a topic exists with a different number of partitions
+     */
+    public void create(TaskPlan taskPlan) {
+        taskPlan.repartitionPartitionCounts().forEach((name, partitions) -> {
+            if (partitions == 0) {
+                // Its writer reads a pattern that matches no topic yet.
+                return;
+            }
+            String topic = ExchangeMode.physical(applicationId, name);
+            logClient.createTopicIfAbsent(topic, partitions, settings);
+            int present = logClient.partitionCount(topic);
+            if (present != partitions) {
+                throw new StartFailure(
+                        StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
+                        "Repartition topic " + topic + " has " + present
+                                + " partitions, but the topology"
+                                + " needs " + partitions
+                                + ": was a source topic given more partitions? Reset the application with `splashdam reset`");
+            }
+        });
+    }
+}

@@ -1,0 +1,54 @@
+package io.splashdam.streams.engine.log;
+
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.time.CommitMetadata;
+
+/**
+ * Reads the topic {@code APPLICATION_ID-splashdam-reset}, in which {@code splashdam reset} records its progress
+ * (ADR 70). The topic exists only if the application has been reset.
+ *
+ * <pre>
+ *   key: state      value: "pending " and the steps as JSON, or "done " and the time
+ * </pre>
+ */
+public final class ResetMarker {
+    /** What follows the application id in the name of the topic. */
+    public static final String SUFFIX = "-splashdam-reset";
+
+    /** The key of all records. */
+    public static final String KEY = "state";
+
+    /** The beginning of the value while a reset has not finished. */
+    public static final String PENDING = "pending ";
+
+    /** The beginning of the value after a reset has finished. */
+    public static final String DONE = "done ";
+
+    /** The metadata of the offsets that a reset sets. With none, the application would warn that its times are lost. */
+    public static final String OFFSET_METADATA = CommitMetadata.NONE.encode();
+
+    private ResetMarker() {}
+
+    /** Returns the name of an application's topic. */
+    public static String topicOf(String applicationId) {
+        return applicationId + SUFFIX;
+    }
+
+    /**
+     * Returns a text that changes with each reset, and is empty before the first one.
+     *
+     * @throws StartFailure if a reset has not finished
+     */
+    public static String generation(LogClient logClient, String applicationId) {
+        String topic = topicOf(applicationId);
+        // A request for the topic itself would fail if the application has no permission for this name.
+        String state = logClient.topics().contains(topic)
+                ? CompactedTopic.read(logClient, topic).getOrDefault(KEY, "")
+                : "";
+        if (!state.isEmpty() && !state.startsWith(DONE)) {
+            throw new StartFailure("The reset of application " + applicationId + " has not finished, so its offsets and"
+                    + " stores do not match; repeat `splashdam reset --execute`");
+        }
+        return state;
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Samples the tasks of an instance, to find slow operators and stuck functions (ADR 73).
+ *
+ * <p>The thread of {@link AppMonitor} takes the samples. Any thread may read the results.
+ */
+@NullMarked
+package io.splashdam.streams.engine.monitor;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,139 @@
+package io.splashdam.streams.engine.plan;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.processor.TaskId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes the tasks of an application that uses repartition topics, and the partitions that each task reads.
+ * Immutable.
+ */
+public final class GroupLayout {
+    private final Map<TaskId, List<TopicPartition>> inputs = new TreeMap<>();
+    private final Map<TopicPartition, TaskId> readers = new HashMap<>();
+    private final String applicationId;
+    private final int outputPartitions;
+    private final Set<TaskId> stateful = new TreeSet<>();
+    private final Map<Integer, SubTopology> parts = new HashMap<>();
+
+    /**
+     * Computes the tasks of a topology and their input partitions.
+     *
+     * @param partitionCount returns the number of partitions of a topic in the log
+     */
+    public GroupLayout(
+            ProcessorTopology topology, TaskPlan taskPlan, String applicationId, ToIntFunction<String> partitionCount) {
+        this.applicationId = applicationId;
+        this.outputPartitions = topology.subTopologies().stream()
+                .flatMap(part -> part.sinks().stream())
+                .filter(sink -> sink.topicExtractor() == null)
+                .map(sink -> ExchangeMode.TOPIC.topic(topology, applicationId, sink.topic()))
+                .distinct()
+                .mapToInt(topic -> Math.max(0, partitionCount.applyAsInt(topic)))
+                .sum();
+        for (SubTopology part : topology.subTopologies()) {
+            parts.put(part.id(), part);
+            for (int partition = 0; partition < taskPlan.partitions().getOrDefault(part.id(), 0); partition++) {
+                TaskId task = new TaskId(part.id(), partition);
+                inputs.put(task, new ArrayList<>());
+                if (!part.stores().isEmpty()) {
+                    stateful.add(task);
+                }
+            }
+            for (SourceNode source : part.sources()) {
+                for (String topic : source.topics()) {
+                    String inLog = ExchangeMode.TOPIC.topic(topology, applicationId, topic);
+                    int count = partitionCount.applyAsInt(inLog);
+                    for (int partition = 0; partition < count; partition++) {
+                        add(new TaskId(part.id(), partition), new TopicPartition(inLog, partition));
+                    }
+                }
+            }
+        }
+    }
+
+    private void add(TaskId task, TopicPartition input) {
+        List<TopicPartition> of = inputs.get(task);
+        if (of == null) {
+            throw new IllegalStateException("Expected a task for " + input + ", but there is no " + task);
+        }
+        of.add(input);
+        readers.put(input, task);
+    }
+
+    /** Returns the number of partitions to which the sinks are known to write. */
+    public int outputPartitions() {
+        return outputPartitions;
+    }
+
+    /** Returns all tasks of the application. */
+    public Set<TaskId> tasks() {
+        return inputs.keySet();
+    }
+
+    /** Returns the tasks that have stores. */
+    public Set<TaskId> stateful() {
+        return stateful;
+    }
+
+    /** Returns the partitions that a task reads. */
+    public List<TopicPartition> inputs(TaskId task) {
+        return inputs.getOrDefault(task, List.of());
+    }
+
+    /** Returns the task that reads a partition, or null if there is none. */
+    public @Nullable TaskId reader(TopicPartition input) {
+        return readers.get(input);
+    }
+
+    /** Returns all topics that the tasks read. */
+    public Set<String> topics() {
+        Set<String> topics = new HashSet<>();
+        readers.keySet().forEach(input -> topics.add(input.topic()));
+        return topics;
+    }
+
+    /** Returns the names of a task's stores. */
+    public Set<String> stores(TaskId task) {
+        return part(task).stores().stream().map(StoreSpec::name).collect(Collectors.toSet());
+    }
+
+    /** Returns the changelog partitions of a task. */
+    public List<TopicPartition> changelogs(TaskId task) {
+        return part(task).stores().stream()
+                .filter(StoreSpec::isLogged)
+                .map(store -> new TopicPartition(EngineConfig.changelogTopic(applicationId, store), task.partition()))
+                .toList();
+    }
+
+    /** Returns a hash of the input partitions. It is the same in all processes that know the same partitions. */
+    public int fingerprint() {
+        return readers.keySet().stream()
+                .map(input -> input.topic() + "-" + input.partition())
+                .sorted()
+                .toList()
+                .hashCode();
+    }
+
+    public SubTopology part(TaskId task) {
+        SubTopology part = parts.get(task.subtopology());
+        if (part == null) {
+            throw new IllegalArgumentException("Expected a task of " + parts.keySet() + ", but found " + task);
+        }
+        return part;
+    }
+}

@@ -1,0 +1,117 @@
+package io.splashdam.streams.engine.query;
+
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.state.RawStore;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.AppThreads;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.stores.SharedStore;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.state.ReadOnlyKeyValueStore;
+import io.splashdam.streams.state.ReadOnlySessionStore;
+import io.splashdam.streams.state.ReadOnlyWindowStore;
+import java.util.function.Function;
+
+/** Finds the stores of an instance by their names, and gives them the codecs of the topology. Thread-safe. */
+public final class AppQueries {
+    private final Lifecycle app;
+    private final ProcessorTopology topology;
+    private final AppSettings config;
+
+    public AppQueries(Lifecycle app) {
+        this.app = app;
+        this.topology = app.topology();
+        this.config = app.context().settings();
+    }
+
+    /** Implements {@link KafkaStreams#store(String)}. */
+    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
+    public <K, V> ReadOnlyKeyValueStore<K, V> store(String name) {
+        AskedStore asked = asked(name);
+        return new QueryableStore<>(asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value());
+    }
+
+    /** Returns a read-only view of a window store, like {@link #store}. */
+    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
+    public <K, V> ReadOnlyWindowStore<K, V> windowStore(String name) {
+        AskedStore asked = asked(name);
+        return WindowedQueries.windows(
+                asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value(), asked.windowSizeMs());
+    }
+
+    /** Returns a read-only view of a session store, like {@link #store}. */
+    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
+    public <K, V> ReadOnlySessionStore<K, V> sessionStore(String name) {
+        AskedStore asked = asked(name);
+        return WindowedQueries.sessions(asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value());
+    }
+
+    /** Returns a store of any kind with its codecs, like {@link #store}. */
+    public AskedStore asked(String name) {
+        long windowSizeMs = topology.storeSerdes(name).windowSizeMs();
+        return new AskedStore(name, owner(name), keyCodec(name), valueCodec(name), windowSizeMs);
+    }
+
+    /**
+     * Returns the object that runs queries on a store.
+     *
+     * @throws IllegalArgumentException if there is no such store
+     */
+    private StoreOwner owner(String name) {
+        AppThreads threads = app.started();
+        TaskPlan ready = threads.planned();
+        SharedStore shared = threads.globalStore(name);
+        if (shared != null) {
+            return new GlobalStoreOwner(shared);
+        }
+        for (SubTopology part : threads.topology().subTopologies()) {
+            if (part.stores().stream().anyMatch(store -> store.name().equals(name))) {
+                return new TaskStoreOwner(
+                        threads, name, part.id(), ready.partitions().getOrDefault(part.id(), 0));
+            }
+        }
+        throw new IllegalArgumentException("There is no store " + name);
+    }
+
+    private Codec<?> keyCodec(String store) {
+        return Codecs.forStore(
+                config.serdes().key(store, topology.storeSerdes(store).key()),
+                topology.storeTopic(config.applicationId(), store));
+    }
+
+    private Codec<?> valueCodec(String store) {
+        return Codecs.forStoreValues(
+                config.serdes().value(store, topology.storeSerdes(store).value()),
+                topology.storeTopic(config.applicationId(), store),
+                topology.hasHeaders(store));
+    }
+
+    /** Returns the queries of Kafka Streams on a store. */
+    public StoreQueries of(String store) {
+        return new StoreQueries(app.started(), store, keyCodec(store), valueCodec(store), config.given());
+    }
+
+    /** Returns the users who may query the stores of an application over HTTP. */
+    public static HttpUsers readers(AppSettings config, LogClient log) {
+        return config.isOn("state.server.login.required") ? log.readersOf(config.applicationId()) : HttpUsers.EVERYONE;
+    }
+
+    /** Runs queries on a global store, which has one partition and can be read by any thread. */
+    private record GlobalStoreOwner(SharedStore store) implements StoreOwner {
+        @Override
+        public int partitions() {
+            return 1;
+        }
+
+        @Override
+        public <R> R ask(int partition, Function<RawStore, R> query) {
+            return store.read(query);
+        }
+    }
+}

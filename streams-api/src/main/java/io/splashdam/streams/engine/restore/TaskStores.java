@@ -1,0 +1,208 @@
+package io.splashdam.streams.engine.restore;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.CacheSize;
+import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.state.changelog.ChangelogRestore;
+import io.splashdam.state.changelog.RestoreProgress;
+import io.splashdam.streams.StreamsMetrics;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ChangelogSettings;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.stores.own.StoreEnvironment;
+import io.splashdam.streams.engine.stores.own.TaskBackends;
+import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.topology.CallStore;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.processor.TaskId;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the stores of tasks and restores them from their changelogs. Owned by the thread that uses it. */
+public final class TaskStores {
+    /**
+     * The minimum heap size of a task's stores, even if the configured cache is smaller, because the changes of a
+     * commit are kept on the heap.
+     */
+    private static final long MIN_TASK_CACHE_BYTES = 256 * 1024;
+
+    /**
+     * The heap that the indexes of all window and session stores may use, however small the cache is. See "Topologies
+     * through Kafka's clients" in docs/performance-notes.md.
+     */
+    private static final long INDEX_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
+    /** How long changelogs keep deletions. A store that was not updated for longer is restored from the beginning. */
+    private static final long DELETE_RETENTION_MS = 86_400_000;
+
+    private final TaskPlan taskPlan;
+    private final EngineConfig config;
+    private final LogClient logClient;
+    private final StoreOpener opener;
+
+    public TaskStores(TaskPlan taskPlan, EngineConfig config, LogClient logClient, StoreOpener opener) {
+        this.taskPlan = taskPlan;
+        this.config = config;
+        this.logClient = logClient;
+        this.opener = opener;
+    }
+
+    /** Returns the heap size that each of the tasks with stores may use. */
+    public CacheSize cacheSize(long statefulTasks) {
+        return config.cache().share(Math.max(1, statefulTasks), MIN_TASK_CACHE_BYTES);
+    }
+
+    public void createChangelogs(SubTopology part) {
+        int tasks = taskPlan.partitions().getOrDefault(part.id(), 0);
+        part.stores().stream().filter(StoreSpec::hasOwnChangelog).forEach(store -> {
+            String topic = config.changelogTopic(store);
+            Map<String, String> topicConfig =
+                    ChangelogSettings.of(store, config.additionalWindowRetentionMs(), opener.changelogSettings());
+            // The restoration depends on this value, so the default of the log is not used.
+            topicConfig.putIfAbsent("delete.retention.ms", Long.toString(DELETE_RETENTION_MS));
+            logClient.createTopicIfAbsent(topic, tasks, topicConfig);
+            int present = logClient.partitionCount(topic);
+            // The store of calls has no keys, and another sub-topology may have had its name.
+            boolean isOfCalls = CallStore.hasName(store.name());
+            if (isOfCalls ? present < tasks : present != tasks && mayGrow(part, tasks, present)) {
+                logClient.growTopic(topic, tasks);
+            } else if (present != tasks && !isOfCalls) {
+                throw new StartFailure(
+                        StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
+                        "Changelog " + topic + " has " + present + " partitions, but its sub-topology has " + tasks
+                                + " tasks. The number of partitions of a source topic may have been changed. Reset the"
+                                + " application with `splashdam reset`");
+            }
+        });
+    }
+
+    /** A changelog is larger than the plan if another instance has noticed the new partitions of a source first. */
+    private boolean mayGrow(SubTopology part, int tasks, int present) {
+        return part.storesByKey().isEmpty()
+                && (present < tasks
+                        || part.sources().stream()
+                                .flatMap(source -> source.topics().stream())
+                                .anyMatch(topic -> logClient.partitionCount(topic) >= present));
+    }
+
+    /** Opens the existing stores of a task. Returns null if the sub-topology has no stores. */
+    public @Nullable StateStores open(SubTopology part, int partition, CacheSize cache) {
+        if (part.stores().isEmpty()) {
+            return null;
+        }
+        TaskId task = new TaskId(part.id(), partition);
+        boolean isWiped = config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE && !opener.isTemporary();
+        StoreEnvironment environment = environment(
+                config.applicationId(),
+                task,
+                config.serdes(),
+                config.metrics(),
+                store -> part.stores().stream()
+                        .filter(spec -> spec.name().equals(store))
+                        .map(config::changelogTopic)
+                        .findFirst()
+                        .orElseGet(() -> EngineConfig.changelogTopic(config.applicationId(), store)),
+                opener,
+                isWiped ? StoreEnvironment.Recovery.WIPE : StoreEnvironment.Recovery.REPLAY);
+        StateStores stores = TaskBackends.open(part.stores(), environment, specs -> opener.open(task, specs), cache);
+        int tasks = taskPlan.partitions().values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
+        stores.allowIndexBytes(INDEX_BYTES / Math.max(1, tasks));
+        return stores;
+    }
+
+    public static StoreEnvironment environment(
+            String applicationId,
+            TaskId task,
+            DefaultSerdes serdes,
+            StreamsMetrics metrics,
+            UnaryOperator<String> topic,
+            StoreOpener opener,
+            StoreEnvironment.Recovery recovery) {
+        String user = "a store of task " + task;
+        return new StoreEnvironment(
+                applicationId,
+                task,
+                serdes.appConfigs(),
+                chosen -> serdes.key(user, chosen),
+                chosen -> serdes.value(user, chosen),
+                metrics,
+                topic,
+                () -> opener.directory(task),
+                opener.isInMemoryByDefault(),
+                recovery);
+    }
+
+    /**
+     * Replays the changelogs of all stores up to their ends. Returns the number of replayed changes.
+     *
+     * @param committed returns the offsets from which the task will read
+     * @throws SuspendableRestore.Suspended if {@code shouldSuspend} has returned true
+     */
+    public long restore(
+            SubTopology part,
+            int partition,
+            StateStores opened,
+            long nowMs,
+            Supplier<Map<TopicPartition, Long>> committed,
+            BooleanSupplier shouldSuspend) {
+        TaskId task = new TaskId(part.id(), partition);
+        long replayed = 0;
+        for (String store : logged(part)) {
+            try (ChangelogReader changelog = reader(opened.store(store).spec(), partition, committed)) {
+                RestoreProgress progress =
+                        new SuspendableRestore(store, opener.onRestoreStart(task, store), shouldSuspend);
+                ChangelogRestore.Outcome outcome = ChangelogRestore.run(opened, store, changelog, nowMs, progress);
+                opener.onRestored(task, store, outcome);
+                replayed += outcome.records();
+            }
+        }
+        return replayed;
+    }
+
+    /** Opens the changelog of a store for a standby task. */
+    ChangelogReader standbyReader(StoreSpec store, int partition) {
+        return reader(store, partition, this::latestOffsets);
+    }
+
+    private ChangelogReader reader(StoreSpec store, int partition, Supplier<Map<TopicPartition, Long>> committed) {
+        String topic = config.changelogTopic(store);
+        if (store.sourceTopic() == null) {
+            return logClient.changelog(topic, partition);
+        }
+        TopicPartition input = new TopicPartition(topic, partition);
+        long committedOffset = committed.get().getOrDefault(input, 0L);
+        return new SourceTopicReader(
+                logClient.changelog(topic, partition),
+                committedOffset,
+                () -> latestOffsets().getOrDefault(input, 0L));
+    }
+
+    private Map<TopicPartition, Long> latestOffsets() {
+        return logClient.latestCommittedOffsets(config.applicationId());
+    }
+
+    /** Returns the position of the stores as a sum of changelog offsets. */
+    public static long position(StateStores stores) {
+        return stores.all().stream()
+                .mapToLong(store -> Math.max(0, stores.position(store.name())))
+                .sum();
+    }
+
+    static List<String> logged(SubTopology part) {
+        return part.stores().stream()
+                .filter(StoreSpec::isLogged)
+                .map(StoreSpec::name)
+                .toList();
+    }
+}

@@ -1,0 +1,152 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.streams.engine.commit.CommitSchedule;
+import io.splashdam.streams.engine.commit.CommitSchedule.Pressure;
+import io.splashdam.streams.engine.commit.CommitSchedule.Step;
+import io.splashdam.streams.engine.input.TimeSlice;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.metrics.ThreadMetrics;
+import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does one iteration of a stream thread's work: punctuate, poll, process, commit. An iteration takes at most {@value
+ * #MAX_WAIT_MS} ms if there is nothing to do, and otherwise about one {@link TimeSlice} and one record.
+ *
+ * <p>Owned by the stream thread. It is replaced together with its engine.
+ */
+final class PollLoop {
+    static final long MAX_WAIT_MS = 100;
+
+    private static final Logger log = LoggerFactory.getLogger(PollLoop.class);
+    private static final long WARN_AFTER_MS = 1_000;
+
+    private final ThreadTasks tasks;
+    private final TaskEngine engine;
+    private final RecordSource source;
+    private final CommitSchedule schedule;
+    private final InstantSource clock;
+    private final ThreadMetrics metrics;
+    private final BooleanSupplier knowsAllPartitions;
+
+    /** True if records have been read that may be later than those of a new partition. */
+    private boolean isAwaitingPlan;
+
+    private boolean isPaused;
+    private boolean isAwaitingCalls;
+    private long awaitingSinceMs;
+    private boolean hasWarned;
+
+    PollLoop(
+            ThreadTasks tasks,
+            CommitSchedule schedule,
+            InstantSource clock,
+            ThreadMetrics metrics,
+            BooleanSupplier knowsAllPartitions) {
+        this.knowsAllPartitions = knowsAllPartitions;
+        this.tasks = tasks;
+        this.engine = tasks.engine();
+        this.source = tasks.source();
+        this.schedule = schedule;
+        this.clock = clock;
+        this.metrics = metrics;
+    }
+
+    /** @param isPausing returns true if what has been processed is committed, and nothing else is processed */
+    void run(BooleanSupplier isPausing) {
+        isPaused = isPausing.getAsBoolean();
+        metrics.begin();
+        punctuate();
+        boolean hasRead = poll();
+        engine.finishCommitIfComplete();
+        // The poll may have waited for a record that was written after the pause.
+        isPaused |= isPausing.getAsBoolean();
+        isAwaitingPlan = (hasRead || isAwaitingPlan)
+                && (!knowsAllPartitions.getAsBoolean() || tasks.isOutdated() || engine.isOutdated());
+        process();
+        commitIfDue(hasRead);
+    }
+
+    /** A punctuator may start asynchronous calls, so it does not run while a commit waits for them. */
+    private void punctuate() {
+        if (isPaused || isAwaitingCalls) {
+            engine.setReadTime(clock.millis());
+        } else if (engine.punctuate(clock.millis())) {
+            metrics.punctuated();
+        }
+    }
+
+    /**
+     * Polls even if records are queued, because a member has to take part in rebalances. Returns true if it has read.
+     */
+    private boolean poll() {
+        source.pause(engine.prepareRead());
+        SourceBatch batch = source.poll(waitMs());
+        boolean hasRead = batch != null;
+        int records = 0;
+        for (; batch != null; batch = source.hasFetched() ? source.poll(0) : null) {
+            records += batch.records().count();
+            engine.add(batch);
+        }
+        metrics.polled(records);
+        return hasRead;
+    }
+
+    private long waitMs() {
+        if (mayProcess() && engine.hasNext()) {
+            return isAwaitingPlan ? 1 : 0;
+        }
+        long commitMs = tasks.canCommit() && !isAwaitingCalls ? schedule.waitMs(clock.millis(), work()) : MAX_WAIT_MS;
+        return Math.min(MAX_WAIT_MS, Math.min(commitMs, Math.min(engine.asyncDueInMs(), engine.readDueInMs())));
+    }
+
+    /** While the group is rebalancing, commits have to wait, so the thread stops at its limits. */
+    private boolean mayProcess() {
+        return !isPaused && !isAwaitingCalls && (tasks.canCommit() || engine.pressure() == Pressure.NONE);
+    }
+
+    private void process() {
+        int records = mayProcess() && !isAwaitingPlan ? engine.processTimeSlice() : 0;
+        if (records > 0) {
+            metrics.processed(records);
+        }
+    }
+
+    private void commitIfDue(boolean hasRead) {
+        Step step = tasks.canCommit() ? schedule.next(clock.millis(), work(), hasRead) : Step.CONTINUE;
+        awaitCalls(step != Step.CONTINUE && engine.hasBlockingCalls());
+        if (step != Step.CONTINUE && !isAwaitingCalls) {
+            engine.beginCommit(source::wakeup);
+            if (step == Step.COMMIT) {
+                engine.finishCommit();
+            }
+            schedule.onCommit(clock.millis());
+            metrics.committed();
+        }
+    }
+
+    /** While a commit waits for records that it cannot store, no others are processed. */
+    private void awaitCalls(boolean isAwaiting) {
+        awaitingSinceMs = isAwaitingCalls ? awaitingSinceMs : clock.millis();
+        isAwaitingCalls = isAwaiting;
+        if (isAwaiting && !hasWarned && clock.millis() - awaitingSinceMs >= WARN_AFTER_MS) {
+            hasWarned = true;
+            log.warn(
+                    "Commits wait for the calls of mapAsync, because {}. Until that changes, keep the"
+                            + " time of all attempts of a call below transaction.timeout.ms; see docs/operators.md",
+                    engine.commitObstacle());
+        }
+    }
+
+    private CommitSchedule.Work work() {
+        return new CommitSchedule.Work(
+                engine.hasUncommitted(),
+                engine.isCommitting(),
+                engine.hasPendingAsyncCalls(),
+                engine.isBusy() || source.hasBacklog(),
+                isPaused && engine.hasUncommitted() ? Pressure.COMMIT : engine.pressure());
+    }
+}

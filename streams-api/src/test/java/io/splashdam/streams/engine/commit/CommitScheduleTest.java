@@ -1,0 +1,91 @@
+package io.splashdam.streams.engine.commit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.streams.engine.commit.CommitSchedule.Pressure;
+import io.splashdam.streams.engine.commit.CommitSchedule.Step;
+import io.splashdam.streams.engine.commit.CommitSchedule.Work;
+import org.junit.jupiter.api.Test;
+
+class CommitScheduleTest {
+    private static final Work NOTHING = new Work(false, false, false, false, Pressure.NONE);
+    private static final Work DONE = new Work(true, false, false, false, Pressure.NONE);
+    private static final Work COMMITTING = new Work(true, true, false, false, Pressure.NONE);
+    private static final Work CALLING = new Work(true, false, true, false, Pressure.NONE);
+    private static final Work QUEUED = new Work(true, false, false, true, Pressure.NONE);
+
+    private final CommitSchedule times = new CommitSchedule(100, 5, 1_000);
+
+    @Test
+    void commitIsDueAfterTheIntervalWhileThereIsInput() {
+        assertThat(times.next(1_099, DONE, true)).isEqualTo(Step.CONTINUE);
+        assertThat(times.next(1_099, QUEUED, false)).isEqualTo(Step.CONTINUE);
+        assertThat(times.next(1_100, DONE, true)).isEqualTo(Step.BEGIN_COMMIT);
+        assertThat(times.next(1_100, QUEUED, false)).isEqualTo(Step.BEGIN_COMMIT);
+
+        assertThat(times.next(1_100, NOTHING, true)).isEqualTo(Step.CONTINUE);
+    }
+
+    @Test
+    void commitIsDueEarlierWhenAllInputHasBeenProcessedAndNoneIsPending() {
+        assertThat(times.next(1_004, DONE, false)).isEqualTo(Step.CONTINUE);
+        assertThat(times.next(1_005, DONE, false)).isEqualTo(Step.BEGIN_COMMIT);
+        assertThat(times.next(1_005, COMMITTING, false)).isEqualTo(Step.CONTINUE);
+        times.onCommit(1_005);
+        assertThat(times.next(1_009, DONE, false)).isEqualTo(Step.CONTINUE);
+        assertThat(times.next(1_010, DONE, false)).isEqualTo(Step.BEGIN_COMMIT);
+    }
+
+    @Test
+    void withoutAnIdleIntervalOnlyAPendingCommitOrMoreInputDelaysACommit() {
+        CommitSchedule atOnce = new CommitSchedule(100, 0, 1_000);
+
+        assertThat(atOnce.next(1_000, DONE, false)).isEqualTo(Step.BEGIN_COMMIT);
+        assertThat(atOnce.next(1_000, DONE, true)).isEqualTo(Step.CONTINUE);
+        assertThat(atOnce.next(1_000, COMMITTING, false)).isEqualTo(Step.CONTINUE);
+        assertThat(atOnce.waitMs(1_000, DONE)).isZero();
+        assertThat(atOnce.waitMs(1_000, COMMITTING)).isEqualTo(100);
+    }
+
+    @Test
+    void theIntervalBeginsWhenASlowCommitHasEnded() {
+        assertThat(times.next(1_300, COMMITTING, true)).isEqualTo(Step.CONTINUE);
+        assertThat(times.next(1_399, QUEUED, true)).isEqualTo(Step.CONTINUE);
+        assertThat(times.next(1_400, QUEUED, true)).isEqualTo(Step.BEGIN_COMMIT);
+    }
+
+    @Test
+    void limitsCommitAtOnce() {
+        assertThat(times.next(1_000, new Work(true, false, false, true, Pressure.BEGIN_COMMIT), true))
+                .isEqualTo(Step.BEGIN_COMMIT);
+        assertThat(times.next(1_000, new Work(true, false, false, true, Pressure.COMMIT), true))
+                .isEqualTo(Step.COMMIT);
+    }
+
+    @Test
+    void openCallsPostponeACommitOnlyUntilTheEndOfTheInterval() {
+        assertThat(times.next(1_099, CALLING, false)).isEqualTo(Step.CONTINUE);
+        assertThat(times.next(1_100, CALLING, false)).isEqualTo(Step.BEGIN_COMMIT);
+        assertThat(times.next(1_000, new Work(true, false, true, false, Pressure.COMMIT), true))
+                .isEqualTo(Step.COMMIT);
+    }
+
+    @Test
+    void waitForInputEndsWhenACommitIsDue() {
+        assertThat(times.waitMs(1_002, DONE)).isEqualTo(3);
+        assertThat(times.waitMs(1_002, COMMITTING)).isEqualTo(98);
+        assertThat(times.waitMs(1_200, COMMITTING)).isZero();
+        assertThat(times.waitMs(1_200, NOTHING)).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void clockSetBackDelaysACommitByAtMostOneInterval() {
+        assertThat(times.next(10, DONE, true)).isEqualTo(Step.CONTINUE);
+        assertThat(times.next(110, DONE, true)).isEqualTo(Step.BEGIN_COMMIT);
+    }
+
+    @Test
+    void idleIntervalIsNeverLongerThanTheCommitInterval() {
+        assertThat(new CommitSchedule(3, 5, 0).next(3, DONE, false)).isEqualTo(Step.BEGIN_COMMIT);
+    }
+}
