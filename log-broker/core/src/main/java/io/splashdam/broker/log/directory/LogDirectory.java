@@ -1,6 +1,5 @@
 package io.splashdam.broker.log.directory;
 
-import io.splashdam.broker.log.LeaderEpochs;
 import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.LogRemoval;
@@ -21,7 +20,6 @@ import io.splashdam.broker.log.journal.Checkpointer;
 import io.splashdam.broker.log.journal.CleanerCheckpoint;
 import io.splashdam.broker.log.journal.DirectoryFailure;
 import io.splashdam.broker.log.journal.DurabilitySteps;
-import io.splashdam.broker.log.journal.ForceExecutor;
 import io.splashdam.broker.log.journal.Headroom;
 import io.splashdam.broker.log.journal.Journal;
 import io.splashdam.broker.log.journal.JournalFiles;
@@ -29,24 +27,18 @@ import io.splashdam.broker.log.journal.WriteOutage;
 import io.splashdam.broker.log.recovery.LastRun;
 import io.splashdam.broker.log.recovery.Recovery;
 import io.splashdam.broker.log.recovery.RecoveryReport;
-import io.splashdam.broker.log.segment.LogEnd;
-import io.splashdam.broker.log.segment.Segment;
 import io.splashdam.broker.supervision.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -77,9 +69,6 @@ public final class LogDirectory implements AutoCloseable {
     /** The file that a broker locks while it uses the directory. */
     public static final String LOCK = "lock";
 
-    /** The forces of new directories are small, so a disk can combine many of them (docs/performance-notes.md). */
-    private static final int CREATORS_PER_FORCE_THREAD = 4;
-
     private final Disk disk;
     private final DurabilitySteps durabilitySteps;
     private final AutoCloseable lock;
@@ -95,6 +84,7 @@ public final class LogDirectory implements AutoCloseable {
     private final LogServices services;
     private final LogCleaner cleaner;
     private final LogRemoval removal;
+    private final LogCreator creator;
     private @Nullable LastRun lastRun;
     private boolean isRecovered;
     private boolean isClosed;
@@ -122,6 +112,7 @@ public final class LogDirectory implements AutoCloseable {
                 new Checkpointer(files, journal, config, logs::values, durabilitySteps, cleanerCheckpoint, writeOutage);
         this.services = new LogServices(files, clock, random, checkpointer, config.isReplicated());
         this.removal = new LogRemoval(disk, clock);
+        this.creator = new LogCreator(disk, services, removal, clock, config.forceThreads());
         this.cleaner = new LogCleaner(services, checkpointer, cleanerCheckpoint);
     }
 
@@ -276,64 +267,13 @@ public final class LogDirectory implements AutoCloseable {
             cleanerCheckpoint.remove(id);
             removal.makeRoom(services.directoryOf(id), id.topicId());
         }
-        Queue<String> directories = new ConcurrentLinkedQueue<>();
-        List<PartitionLog> created = new ArrayList<>();
-        try {
-            createDirectories(ids, directories::add);
-            for (TopicIdPartition id : ids) {
-                Progress.advance();
-                created.add(openEmpty(id, logConfig));
-            }
-        } catch (IOException | RuntimeException e) {
-            directories.forEach(each -> discard(each, e));
-            throw e;
-        }
+        List<PartitionLog> created = creator.create(ids, logConfig);
         for (PartitionLog each : created) {
             Progress.advance();
             checkpointer.created(each);
             logs.put(CheckpointEntry.Key.of(each.id()), each);
         }
         return created;
-    }
-
-    private void createDirectories(List<TopicIdPartition> ids, Consumer<String> onCreated) throws IOException {
-        List<ForceExecutor.Force> creations = new ArrayList<>();
-        for (TopicIdPartition id : ids) {
-            creations.add(() -> {
-                PartitionMetadata.requireOwned(disk, services.directoryOf(id), id);
-                onCreated.accept(services.directoryOf(id));
-            });
-        }
-        try (var executor =
-                new ForceExecutor(disk.isDurable() ? CREATORS_PER_FORCE_THREAD * config.forceThreads() : 0)) {
-            executor.run(creations);
-        }
-        disk.forceDirectory(LogFiles.LOGS);
-    }
-
-    private void discard(String directory, Exception cause) {
-        try {
-            Progress.advance();
-            removal.delete(directory, directory, LogRemoval.Reason.CREATION_FAILED);
-        } catch (IOException e) {
-            // The directory stays on disk. The next start reports it.
-            cause.addSuppressed(e);
-        }
-    }
-
-    private PartitionLog openEmpty(TopicIdPartition id, LogConfig config) throws IOException {
-        Segment first =
-                Segment.empty(services.files(), services.directoryOf(id), 0, clock.millis(), services.jitterMs(config));
-        return new PartitionLog(
-                id,
-                config,
-                services,
-                new Segment[] {first},
-                LogEnd.atStartOf(first),
-                0,
-                LeaderEpochs.NONE,
-                0,
-                List.of());
     }
 
     private void requireRecovered() {
