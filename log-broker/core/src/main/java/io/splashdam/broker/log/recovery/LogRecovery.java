@@ -5,7 +5,6 @@ import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.LogServices;
 import io.splashdam.broker.log.PartitionLog;
-import io.splashdam.broker.log.ProducerSnapshots;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
@@ -15,7 +14,6 @@ import io.splashdam.broker.log.journal.CheckpointEntry;
 import io.splashdam.broker.log.journal.DurabilitySteps;
 import io.splashdam.broker.log.journal.JournalEntry;
 import io.splashdam.broker.log.journal.WrittenEnds;
-import io.splashdam.broker.log.segment.AsideFiles;
 import io.splashdam.broker.log.segment.BatchScanner;
 import io.splashdam.broker.log.segment.Digests;
 import io.splashdam.broker.log.segment.LogEnd;
@@ -27,10 +25,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,8 +56,7 @@ final class LogRecovery {
     private final DerivedFiles derivedFiles;
     private final boolean isClean;
     private final boolean isCacheIntact;
-    private final long nowMs;
-    private final NavigableMap<Long, Segment> segments = new TreeMap<>();
+    private final RecoveredSegments segments;
     private final long startOffset;
 
     private final BatchView view = new BatchView();
@@ -95,7 +88,7 @@ final class LogRecovery {
         this.directory = services.directoryOf(id);
         this.isClean = lastRun.checkpoint.isClean();
         this.isCacheIntact = lastRun.isCacheIntact;
-        this.nowMs = nowMs;
+        this.segments = new RecoveredSegments(services, directory, config, nowMs);
         LogDamage noted = new LogDamage(disk, directory);
         damage = new FoundDamage(services.toleratesDamage() ? noted : null);
         StoredSegments stored = new StoredSegments(disk, directory, damage);
@@ -113,9 +106,9 @@ final class LogRecovery {
         segmentBase = checkpoint.segmentBase();
         position = checkpoint.position();
         lastEpoch = derivedFiles.epochAtCheckpoint();
-        stored.describe(checkpoint).forEach((baseOffset, entry) -> segments.put(baseOffset, existing(entry)));
-        finishSettingAside(noted);
-        deleteBelowStart();
+        stored.describe(checkpoint).values().forEach(segments::put);
+        segments.finishSettingAside(noted, checkpoint);
+        segments.deleteBelowStart(checkpoint);
         Segment last = segments.get(segmentBase);
         if (last != null && position > 0) {
             digest = last.digest();
@@ -123,36 +116,6 @@ final class LogRecovery {
             // The checkpoint covers no records that are still needed.
             segmentBase = endOffset;
             position = 0;
-        }
-    }
-
-    /** Completes a repair that was interrupted after its checkpoint. The segments would otherwise be deleted. */
-    private void finishSettingAside(LogDamage noted) throws IOException {
-        if (noted.cutOffset() == endOffset && position == 0) {
-            Map<Long, Segment> removed = segments.tailMap(endOffset == startOffset ? 0 : endOffset);
-            for (Segment each : removed.values()) {
-                each.setAside(
-                        Objects.requireNonNullElse(segments.higherKey(each.baseOffset()), AsideFiles.UNKNOWN_END));
-            }
-            removed.clear();
-            new ProducerSnapshots(disk, directory).deleteAfter(segments.isEmpty() ? -1 : endOffset);
-            disk.forceDirectory(directory);
-            noted.finishCut(segments.isEmpty());
-        }
-    }
-
-    private Segment existing(SegmentList.Entry entry) {
-        return Segment.existing(services.files(), directory, entry, nowMs, services.jitterMs(config));
-    }
-
-    /** Deletes segments below the log start offset that were not deleted before the shutdown. */
-    private void deleteBelowStart() throws IOException {
-        while (segments.size() > 1 && segments.higherKey(segments.firstKey()) <= startOffset) {
-            services.discard(segments.pollFirstEntry().getValue());
-        }
-        // A follower may have crashed while it replaced its log by an empty one, which has no file yet.
-        if (services.isReplicated() && startOffset == segmentBase && segments.lowerKey(segmentBase) != null) {
-            services.discard(segments.pollFirstEntry().getValue());
         }
     }
 
@@ -198,7 +161,7 @@ final class LogRecovery {
 
     /** Writes batches at the position where the log ends. */
     private void write(long base, ByteBuffer bytes) throws IOException {
-        Segment segment = existingOrNew(base);
+        Segment segment = segments.existingOrNew(base);
         segment.file().write(position, new ByteBuffer[] {bytes.duplicate()}, 1);
         rewrittenBytes += bytes.remaining();
         advanceOver(bytes);
@@ -250,20 +213,10 @@ final class LogRecovery {
 
     private void beginSegment(long base) throws IOException {
         truncateSegment(segmentBase, position);
-        for (Segment lost :
-                List.copyOf(segments.subMap(segmentBase, false, base, false).values())) {
-            truncatedBytes += lost.sizeBytes();
-            segments.remove(lost.baseOffset());
-            services.discard(lost);
-        }
+        truncatedBytes += segments.discardBetween(segmentBase, base);
         segmentBase = base;
         position = 0;
         digest = Digests.NONE;
-    }
-
-    private Segment existingOrNew(long baseOffset) {
-        return segments.computeIfAbsent(
-                baseOffset, base -> existing(new SegmentList.Entry(base, 0, Digests.NONE, Digests.NONE)));
     }
 
     /** Continues the log with batches that are only in the segment, and known to have been forced. */
@@ -302,12 +255,12 @@ final class LogRecovery {
         if (part.segmentBase() != segmentBase) {
             if (part.segmentBase() != endOffset) {
                 // The size of the lost batches is not known. One byte suffices to make reading them fail.
-                existingOrNew(segmentBase);
+                segments.existingOrNew(segmentBase);
                 position++;
             }
             beginSegment(part.segmentBase());
         }
-        existingOrNew(segmentBase);
+        segments.existingOrNew(segmentBase);
         position = part.position();
     }
 
@@ -350,11 +303,7 @@ final class LogRecovery {
             reportMissingEnd();
         }
         truncateSegment(segmentBase, position);
-        while (!segments.isEmpty() && segments.lastKey() > segmentBase) {
-            Segment beyond = segments.pollLastEntry().getValue();
-            truncatedBytes += beyond.sizeBytes();
-            services.discard(beyond);
-        }
+        truncatedBytes += segments.discardAfter(segmentBase);
         if (endOffset < startOffset) {
             // A log with durability=os has lost its last records, and its start offset had been advanced beyond them.
             restartAt(startOffset);
@@ -451,11 +400,11 @@ final class LogRecovery {
             segment.file().truncate(keptBytes);
         }
         boolean isAsBefore = baseOffset == checkpoint.segmentBase() && keptBytes == checkpoint.position();
-        segments.put(baseOffset, replaced(segment, keptBytes, isAsBefore));
+        replace(segment, keptBytes, isAsBefore);
     }
 
-    /** Returns a segment for the same file with its current size. */
-    private Segment replaced(Segment segment, int sizeBytes, boolean hasGoodIndex) throws IOException {
+    /** Replaces a segment by one for the same file with its current size. */
+    private void replace(Segment segment, int sizeBytes, boolean hasGoodIndex) throws IOException {
         if (!isClean) {
             // The previous process may have changed the file without forcing it, for example by a truncation.
             segment.file().markDirty();
@@ -467,7 +416,7 @@ final class LogRecovery {
             // verified when the index is loaded.
             segment.trimIndexFiles(checkpointPosition(segment.baseOffset()));
         }
-        return existing(new SegmentList.Entry(segment.baseOffset(), sizeBytes, digest, Digests.NONE));
+        segments.put(new SegmentList.Entry(segment.baseOffset(), sizeBytes, digest, Digests.NONE));
     }
 
     private int checkpointPosition(long baseOffset) {
@@ -475,11 +424,7 @@ final class LogRecovery {
     }
 
     private void restartAt(long offset) throws IOException {
-        for (Segment segment : segments.values()) {
-            truncatedBytes += segment.sizeBytes();
-            services.discard(segment);
-        }
-        segments.clear();
+        truncatedBytes += segments.discardAll();
         endOffset = offset;
         segmentBase = offset;
         position = 0;
@@ -487,15 +432,7 @@ final class LogRecovery {
     }
 
     private PartitionLog build() throws IOException {
-        if (!segments.containsKey(segmentBase)) {
-            segments.put(
-                    segmentBase,
-                    Segment.empty(services.files(), directory, segmentBase, nowMs, services.jitterMs(config)));
-        }
-        Segment[] all = segments.values().toArray(new Segment[0]);
-        for (int i = 0; i < all.length; i++) {
-            all[i].setRolled(i + 1 < all.length);
-        }
+        Segment[] all = segments.finish(segmentBase);
         LogEnd end = new LogEnd(endOffset, all[all.length - 1], position, digest);
         return derivedFiles.open(id, config, all, end);
     }
