@@ -11,14 +11,12 @@ import io.splashdam.broker.coordinator.Decision;
 import io.splashdam.broker.coordinator.Effect;
 import io.splashdam.broker.coordinator.PendingRequest;
 import io.splashdam.broker.coordinator.WakeUps;
-import io.splashdam.broker.coordinator.transaction.TransactionEntry.Waiter;
 import io.splashdam.broker.limit.AbandonedNames;
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.Owner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,12 +30,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Pure: it has no clock, file or thread. Owned by the thread that drives the runtime.
  */
 final class TransactionShard implements CoordinatorShard {
-    /**
-     * How long a request to add partitions waits until the previous transaction is complete. Then the producer must
-     * retry. The same value as in Kafka.
-     */
-    static final long ADD_MAX_WAIT_MS = 100;
-
     /** The time before markers are written again after the first failure. It doubles with each further one. */
     private static final long MARKER_RETRY_MIN_MS = 10;
 
@@ -50,7 +42,6 @@ final class TransactionShard implements CoordinatorShard {
     private static final int SUCCESSORS = 16;
 
     private final TransactionConfig config;
-    private final int maxDecisionBytes;
     private final TransactionListener listener;
     private final BooleanSupplier isVersion2;
     private final Map<String, EmbeddedProducer> embedded;
@@ -59,6 +50,7 @@ final class TransactionShard implements CoordinatorShard {
     private final WakeUps wakeUps = new WakeUps();
     private final TransactionMemory memory;
     private final AbandonedNames abandoned;
+    private final AddPartitions addPartitions;
     private final ArrayDeque<String> toExpire = new ArrayDeque<>();
     private long nextExpiryMs = Long.MAX_VALUE;
 
@@ -80,7 +72,7 @@ final class TransactionShard implements CoordinatorShard {
         this.config = config;
         this.embedded = embedded;
         this.isVersion2 = isVersion2;
-        this.maxDecisionBytes = maxDecisionBytes;
+        this.addPartitions = new AddPartitions(memory, maxDecisionBytes, this::schedule);
         this.listener = listener;
     }
 
@@ -277,72 +269,11 @@ final class TransactionShard implements CoordinatorShard {
     // ---- partitions
 
     Decision add(AddPartitionsRequest request, PendingRequest<AddPartitionsResponse> pendingRequest, ClockReading now) {
-        TransactionEntry entry = entries.get(request.transactionalId());
-        ErrorCode error = entry == null
-                ? ErrorCode.INVALID_PRODUCER_ID_MAPPING
-                : check(entry.stored, request.producerId(), request.epoch());
-        if (error == ErrorCode.CONCURRENT_TRANSACTIONS && entry != null) {
-            entry.waiters.add(new Waiter(request, pendingRequest, now.nowMs() + ADD_MAX_WAIT_MS));
-            schedule(entry);
-            return Decision.EMPTY;
-        }
-        if (!error.isNone() || entry == null) {
-            return Decision.respond(pendingRequest, AddPartitionsResponse.failed(error));
-        }
-        List<CoordinatorRecord> records = new ArrayList<>(1);
-        AddPartitionsResponse response = responseFor(request, add(entry.stored, request, now, records), records);
-        return new Decision(records, List.of(new Completion<>(pendingRequest, response)));
+        return addPartitions.add(entries.get(request.transactionalId()), request, pendingRequest, now);
     }
 
-    /** Returns the response, and removes the record if the transaction exceeds a limit with the added partitions. */
-    private AddPartitionsResponse responseFor(
-            AddPartitionsRequest request, Transaction with, List<CoordinatorRecord> records) {
-        if (!records.isEmpty() && !memory.admit(request.transactionalId(), with)) {
-            records.clear();
-            return AddPartitionsResponse.failed(ErrorCode.POLICY_VIOLATION);
-        }
-        boolean isTooLarge = records.removeIf(record -> record.sizeBytes() > maxDecisionBytes);
-        return AddPartitionsResponse.failed(isTooLarge ? ErrorCode.INVALID_REQUEST : ErrorCode.NONE);
-    }
-
-    /** Returns the state with the added partitions, and appends it to {@code records} if it has changed. */
-    private static Transaction add(
-            Transaction to, AddPartitionsRequest request, ClockReading now, List<CoordinatorRecord> records) {
-        boolean isNew =
-                to.state() != TransactionState.ONGOING || !to.partitions().containsAll(request.partitions());
-        if (!isNew) {
-            return to;
-        }
-        short version = request.isVersion2() ? Transaction.VERSION_2 : 0;
-        Transaction with = to.withPartitions(request.partitions(), version, now.wallMs());
-        records.add(TransactionRecords.of(request.transactionalId(), with));
-        return with;
-    }
-
-    /** Returns NONE if the producer owns the transactional id and may write now, otherwise the error. */
-    private static ErrorCode check(Transaction now, long producerId, short epoch) {
-        if (now.state().isPrepared()) {
-            // The owner of the id is known only when this transaction is complete.
-            return ErrorCode.CONCURRENT_TRANSACTIONS;
-        }
-        if (now.producerId() != producerId) {
-            return ErrorCode.INVALID_PRODUCER_ID_MAPPING;
-        }
-        return now.epoch() == epoch ? ErrorCode.NONE : ErrorCode.PRODUCER_FENCED;
-    }
-
-    /** Checks whether the partitions were added, for a client that adds partitions before it produces to them. */
     Decision verify(AddPartitionsRequest request, PendingRequest<AddPartitionsResponse> pendingRequest) {
-        TransactionEntry entry = entries.get(request.transactionalId());
-        ErrorCode error = entry == null
-                ? ErrorCode.INVALID_PRODUCER_ID_MAPPING
-                : check(entry.stored, request.producerId(), request.epoch());
-        if (!error.isNone() || entry == null) {
-            return Decision.respond(pendingRequest, AddPartitionsResponse.failed(error));
-        }
-        Set<TopicPartition> missing = new HashSet<>(request.partitions());
-        missing.removeAll(entry.stored.partitions());
-        return Decision.respond(pendingRequest, new AddPartitionsResponse(ErrorCode.NONE, missing));
+        return AddPartitions.verify(entries.get(request.transactionalId()), request, pendingRequest);
     }
 
     // ---- markers
@@ -365,7 +296,7 @@ final class TransactionShard implements CoordinatorShard {
             if (unmarked.isEmpty()) {
                 Transaction completed = entry.stored.completed(now.wallMs());
                 records.add(TransactionRecords.of(entry.transactionalId, completed));
-                addWaiting(entry, completed, now, records, completions);
+                addPartitions.addWaiting(entry, completed, now, records, completions);
             } else {
                 entry.unmarked = unmarked;
                 entry.retryBackoffMs =
@@ -381,26 +312,6 @@ final class TransactionShard implements CoordinatorShard {
         return stored.state().isPrepared()
                 && stored.producerId() == markers.producerId()
                 && stored.epoch() == markers.epoch();
-    }
-
-    private void addWaiting(
-            TransactionEntry entry,
-            Transaction completed,
-            ClockReading now,
-            List<CoordinatorRecord> records,
-            List<Completion<?>> completions) {
-        Transaction current = completed;
-        for (Waiter waiter = entry.waiters.poll(); waiter != null; waiter = entry.waiters.poll()) {
-            AddPartitionsRequest request = waiter.request();
-            ErrorCode error = check(current, request.producerId(), request.epoch());
-            List<CoordinatorRecord> added = new ArrayList<>(1);
-            Transaction with = error.isNone() ? add(current, request, now, added) : current;
-            AddPartitionsResponse response =
-                    error.isNone() ? responseFor(request, with, added) : AddPartitionsResponse.failed(error);
-            current = response.error().isNone() ? with : current;
-            records.addAll(added);
-            completions.add(new Completion<>(waiter.pendingRequest(), response));
-        }
     }
 
     // ---- administration
