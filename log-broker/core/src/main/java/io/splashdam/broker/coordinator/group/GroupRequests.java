@@ -23,12 +23,12 @@ record GroupRequests(CoordinatorRuntime<GroupShard> runtime, ShardPartitioner pa
             implements Operation<GroupShard, R> {
         @Override
         public Decision prepare(GroupShard shard, ClockReading now) {
-            return shard.prepare(groupId, now);
+            return shard.idle().prepare(groupId, now);
         }
 
         @Override
         public Decision decide(GroupShard shard, PendingRequest<R> pendingRequest, ClockReading now) {
-            return shard.isSwapped(groupId)
+            return shard.idle().isSwapped(groupId)
                     ? Decision.respond(pendingRequest, failure.apply(ErrorCode.COORDINATOR_NOT_AVAILABLE))
                     : operation.decide(shard, pendingRequest, now);
         }

@@ -36,7 +36,6 @@ import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.group.offset.GroupStore;
-import io.splashdam.broker.coordinator.group.offset.IdleGroup;
 import io.splashdam.broker.coordinator.group.offset.OffsetCommitRecords;
 import io.splashdam.broker.coordinator.group.offset.OffsetCommitter;
 import io.splashdam.broker.coordinator.group.offset.OffsetExpiry;
@@ -64,11 +63,6 @@ import java.util.random.RandomGenerator;
 public final class GroupShard implements CoordinatorShard {
     /** The maximum number of groups that one timer call handles, so that requests are not delayed. */
     private static final int MAX_GROUPS_PER_STEP = 256;
-
-    /** A step reads this many expired groups from the swap file. The pause keeps their tombstones from piling up. */
-    private static final int MAX_SWAPPED_PER_STEP = 16;
-
-    private static final long SWAPPED_STEP_MS = 10;
 
     private final GroupMemory memory;
     private final GroupStore store;
@@ -110,7 +104,7 @@ public final class GroupShard implements CoordinatorShard {
         this.streams = new StreamsGroups(
                 config.streams(), maxDecisionBytes, store, groups, random, listener, images, memory.members());
         this.swap = swap;
-        this.idle = new IdleGroups(store, memory, classics, consumers, expiry, swap.newSwappedGroups());
+        this.idle = new IdleGroups(store, memory, classics, consumers, expiry, images, swap);
         swap.add(idle);
     }
 
@@ -118,15 +112,15 @@ public final class GroupShard implements CoordinatorShard {
 
     @Override
     public void replay(CoordinatorRecord record, ClockReading now) {
-        prepareLoaded(record, now);
+        if (!isLoaded) {
+            idle.prepareLoaded(record, now);
+        }
         String groupId = store.replay(record, now);
         if (groupId == null) {
             return;
         }
         restoreOwner(groupId, record);
-        if (store.epochGroup(groupId) != null) {
-            classics.removeIfUnused(groupId);
-        } else if (store.contains(groupId)) {
+        if (store.epochGroup(groupId) == null && store.contains(groupId)) {
             classics.getOrCreate(groupId);
         } else {
             classics.removeIfUnused(groupId);
@@ -135,7 +129,9 @@ public final class GroupShard implements CoordinatorShard {
 
     @Override
     public void replayPending(CoordinatorRecord record, long producerId, short epoch, ClockReading now) {
-        prepareLoaded(record, now);
+        if (!isLoaded) {
+            idle.prepareLoaded(record, now);
+        }
         String groupId = store.replayPending(record, producerId, epoch, now);
         if (groupId == null) {
             return;
@@ -143,24 +139,6 @@ public final class GroupShard implements CoordinatorShard {
         restoreOwner(groupId, record);
         if (store.epochGroup(groupId) == null) {
             classics.getOrCreate(groupId);
-        }
-    }
-
-    /** Does for a record in the log what {@link #prepare} does for a request, so that a load needs no more heap. */
-    private void prepareLoaded(CoordinatorRecord record, ClockReading now) {
-        if (isLoaded) {
-            return;
-        }
-        if (!swap.makeRoomIfDue(now.nowMs()) && swap.isHeapAlmostFull()) {
-            throw new IllegalStateException(
-                    "Expected disk space for the idle groups, but their file cannot be written");
-        }
-        String groupId = idle.swapped().count() == 0 ? null : GroupStore.groupIdOf(record);
-        IdleGroup swapped = groupId == null || store.contains(groupId)
-                ? null
-                : idle.swapped().take(groupId);
-        if (swapped != null) {
-            idle.swapIn(swapped, false);
         }
     }
 
@@ -207,28 +185,6 @@ public final class GroupShard implements CoordinatorShard {
             DeletedTopics.deleteMissedOffsets(groupId, store, image, decisionBuilder);
         }
         return decisionBuilder.decision();
-    }
-
-    /** Makes room for a request, and swaps its group in if there is room. The decision must be applied before the request is handled. */
-    Decision prepare(String groupId, ClockReading now) {
-        boolean hasRoom = swap.makeRoomIfDue(now.nowMs());
-        IdleGroup swapped = hasRoom && !store.contains(groupId) ? idle.swapped().take(groupId) : null;
-        if (swapped == null) {
-            return Decision.EMPTY;
-        }
-        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
-        swapIn(swapped, decisionBuilder);
-        return decisionBuilder.decision();
-    }
-
-    /** Returns true if a group is in the swap file. Its requests cannot be handled then. */
-    boolean isSwapped(String groupId) {
-        return !store.contains(groupId) && idle.swapped().contains(groupId);
-    }
-
-    private void swapIn(IdleGroup swapped, DecisionBuilder decisionBuilder) {
-        idle.swapIn(swapped, true);
-        DeletedTopics.deleteMissedOffsets(swapped.groupId(), store, images.get(), decisionBuilder);
     }
 
     // ---- members
@@ -482,7 +438,7 @@ public final class GroupShard implements CoordinatorShard {
         memory.members().forgetEmptied();
         memory.offsets().forgetEmptied();
         boolean isCheckDue = expiry.nextCheckMs() <= now.nowMs();
-        if (isCheckDue && expiry.isBetweenChecks() && expireSwapped(decisionBuilder)) {
+        if (isCheckDue && expiry.isBetweenChecks() && idle.expireSwapped(decisionBuilder)) {
             // The other timers must see the deletions, and stay due.
             return decisionBuilder.decision();
         }
@@ -495,26 +451,8 @@ public final class GroupShard implements CoordinatorShard {
         return decisionBuilder.decision();
     }
 
-    /** Begins a check for expired offsets with the swapped groups. Returns false if none of them is left to check. */
-    private boolean expireSwapped(DecisionBuilder decisionBuilder) {
-        long nowMs = decisionBuilder.nowMs();
-        int maxCount = swap.makeRoomIfDue(nowMs) ? MAX_SWAPPED_PER_STEP : 0;
-        int count = 0;
-        for (; count < maxCount && decisionBuilder.recordCount() < OffsetExpiry.MAX_TOMBSTONES_PER_STEP; count++) {
-            IdleGroup swapped = idle.swapped().takeExpired(nowMs);
-            if (swapped == null) {
-                break;
-            }
-            swapIn(swapped, decisionBuilder);
-            expiry.check(swapped.groupId(), decisionBuilder);
-        }
-        if (count == 0) {
-            // Groups also become idle while nothing grows.
-            swap.makeRoom(nowMs);
-        } else {
-            expiry.continueAt(nowMs + SWAPPED_STEP_MS);
-        }
-        return count > 0;
+    IdleGroups idle() {
+        return idle;
     }
 
     GroupMemory memory() {
