@@ -30,7 +30,6 @@ import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.local.ClusterClient;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.log.directory.LogDirectory;
-import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.FileDescriptors;
 import io.splashdam.broker.log.recovery.RecoveryReport;
@@ -49,11 +48,8 @@ import io.splashdam.broker.telemetry.RemoteReports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -61,16 +57,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Implements a broker. Creates all components in dependency order, with the steps of {@link BrokerStartup}, and
  * closes them in the reverse order. All public methods may be called by any thread.
  */
 public final class Broker implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Broker.class);
-
     private final DynamicBrokerConfig config;
     private final InstantSource clock;
     private final LogDirectory directory;
@@ -97,12 +89,10 @@ public final class Broker implements AutoCloseable {
     private final ProducerTraffic producerTraffic = new ProducerTraffic();
     private final ClientQuotas quotas;
     private final SchemaRegistryFactory.@Nullable Server schemaRegistry;
+    private final BrokerEndpoints endpoints;
     private volatile ClusterImage image;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile boolean isAbandoned;
-
-    /** The factory for listeners, loaded when the first listener is opened. Guarded by {@link #toClose}. */
-    private @Nullable ListenerFactory listenerFactory;
 
     /** Defines which threads run the stages of the ring. */
     public enum Threads {
@@ -112,7 +102,7 @@ public final class Broker implements AutoCloseable {
         CALLER
     }
 
-    private Broker(BrokerStartup startup) throws IOException {
+    Broker(BrokerStartup startup) throws IOException {
         config = startup.config();
         clock = startup.clock();
         toClose = startup.toClose();
@@ -156,6 +146,7 @@ public final class Broker implements AutoCloseable {
         site().addRemote(remoteReports);
         mode.addMetrics(monitoring.metrics());
         monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane(), mode::isUnreachable);
+        endpoints = new BrokerEndpoints(this, monitoring, peers, toClose);
         schemaRegistry = startup.openSchemaRegistry(this);
     }
 
@@ -197,39 +188,7 @@ public final class Broker implements AutoCloseable {
             RandomGenerator random,
             @Nullable ControlPlane controlPlane)
             throws IOException {
-        if (controlPlane == null && disk.exists(ControlPlaneFactory.DIRECTORY)) {
-            throw new DirectoryUnusableException("data=" + disk + " belongs to a node of a cluster, which cannot run"
-                    + " alone: add --quorum or --join as before, or choose another directory");
-        }
-        Deque<AutoCloseable> toClose = new ArrayDeque<>();
-        try {
-            return new Broker(new BrokerStartup(config, disk, threads, clock, random, controlPlane, toClose));
-        } catch (IOException e) {
-            toClose.forEach(Broker::closeQuietly);
-            throw DirectoryUnusableException.withRemedy(disk, e);
-        } catch (OutOfMemoryError e) {
-            toClose.forEach(Broker::closeQuietly);
-            throw new IOException(
-                    "not enough memory or threads to start: " + e.getMessage()
-                            + "; raise -Xmx, or ulimit -u (TasksMax of systemd, the pids limit of the container)",
-                    e);
-        } catch (RuntimeException | Error e) {
-            toClose.forEach(Broker::closeQuietly);
-            throw e;
-        }
-    }
-
-    /**
-     * Returns the implementation of {@code service} that {@code splashdam-server} provides.
-     *
-     * @param purpose completes the sentence "Cannot …" in the message of the exception
-     */
-    static <T> T loadService(Class<T> service, String purpose) throws IOException {
-        return ServiceLoader.load(service)
-                .findFirst()
-                .orElseThrow(() -> new IOException("Cannot " + purpose
-                        + ": splashdam-server is not on the class path. Add the dependency"
-                        + " io.splashdam:splashdam-server."));
+        return BrokerStartup.start(config, disk, threads, clock, random, controlPlane);
     }
 
     /** The console already serves requests while the metadata is being loaded. */
@@ -434,7 +393,7 @@ public final class Broker implements AutoCloseable {
      */
     public void markReady() {
         // A node without a console still reports to the consoles of the others.
-        WebConsole web = console() != null || peers != null ? webConsole() : null;
+        WebConsole web = console() != null || peers != null ? endpoints.webConsole() : null;
         mode.awaitReady();
         if (web != null && console() != null) {
             web.startRecording();
@@ -448,30 +407,7 @@ public final class Broker implements AutoCloseable {
      * @throws IOException if the address cannot be bound, or {@code splashdam-console} is missing
      */
     public ConsoleFactory.Server openConsole(InetSocketAddress address) throws IOException {
-        WebConsole web = webConsole();
-        if (web == null) {
-            throw new IOException("Cannot open the console: add the dependency io.splashdam:splashdam-console.");
-        }
-        synchronized (toClose) {
-            ConsoleFactory.Server server = monitoring.serve(address);
-            toClose.push(server);
-            web.startRecording();
-            return server;
-        }
-    }
-
-    /** Returns null if its module is missing. */
-    private @Nullable WebConsole webConsole() {
-        synchronized (toClose) {
-            Iterator<WebConsoleFactory> factories =
-                    ServiceLoader.load(WebConsoleFactory.class).iterator();
-            if (site().webConsole() == null && factories.hasNext()) {
-                WebConsole web = factories.next().open(this, peers);
-                site().setWebConsole(web);
-                toClose.push(web);
-            }
-            return site().webConsole();
-        }
+        return endpoints.openConsole(address);
     }
 
     /** Notes the fetch of another broker, which shows that this one can be reached. */
@@ -501,17 +437,7 @@ public final class Broker implements AutoCloseable {
      * @throws IOException if the address cannot be bound. The message is a single line with the address and a remedy.
      */
     public ListenerFactory.Listener listen(ListenerConfig listener) throws IOException {
-        // Listeners may be opened by any thread.
-        synchronized (toClose) {
-            ListenerFactory factory = listenerFactory;
-            if (factory == null) {
-                factory = loadService(ListenerFactory.class, "listen on " + listener.bind());
-                listenerFactory = factory;
-            }
-            ListenerFactory.Listener opened = factory.listen(this, listener);
-            toClose.push(opened);
-            return opened;
-        }
+        return endpoints.listen(listener);
     }
 
     /**
@@ -550,13 +476,5 @@ public final class Broker implements AutoCloseable {
      */
     public boolean isAbandoned() {
         return isAbandoned;
-    }
-
-    private static void closeQuietly(AutoCloseable component) {
-        try {
-            component.close();
-        } catch (Exception e) {
-            log.error("A component of the broker could not be closed", e);
-        }
     }
 }

@@ -27,6 +27,7 @@ import io.splashdam.broker.local.TransactionalProducers;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.FileDescriptors;
 import io.splashdam.broker.log.recovery.RecoveryReport;
@@ -60,6 +61,7 @@ import io.splashdam.broker.supervision.SupervisedExecutor;
 import io.splashdam.broker.supervision.Supervisor;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.ServiceLoader;
 import java.util.concurrent.ScheduledExecutorService;
@@ -68,12 +70,16 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Implements the steps that start a {@link Broker}, whose constructor calls them in the order of their declaration. A
  * step adds what it opens to {@link #toClose}, so that a failed start can close it too. Used once, by one thread.
  */
 final class BrokerStartup {
+    private static final Logger log = LoggerFactory.getLogger(Broker.class);
+
     /** The settings without the changes at runtime, which are stored in the metadata. */
     private final BrokerConfig initial;
 
@@ -92,7 +98,7 @@ final class BrokerStartup {
     /** Set before the first partition is opened. */
     private LongSupplier producerIdsEnd = () -> 0;
 
-    BrokerStartup(
+    private BrokerStartup(
             BrokerConfig initial,
             Disk disk,
             Broker.Threads threads,
@@ -119,6 +125,58 @@ final class BrokerStartup {
         this.toClose = toClose;
         this.budgets = initial.newBudgets(LimitEvents::log);
         this.partitions = new Partitions(new NewProducers(budgets.producers(), () -> producerIdsEnd.getAsLong()));
+    }
+
+    /** Starts a broker. If a step fails, closes what the earlier steps have opened. */
+    static Broker start(
+            BrokerConfig config,
+            Disk disk,
+            Broker.Threads threads,
+            InstantSource clock,
+            RandomGenerator random,
+            @Nullable ControlPlane controlPlane)
+            throws IOException {
+        if (controlPlane == null && disk.exists(ControlPlaneFactory.DIRECTORY)) {
+            throw new DirectoryUnusableException("data=" + disk + " belongs to a node of a cluster, which cannot run"
+                    + " alone: add --quorum or --join as before, or choose another directory");
+        }
+        Deque<AutoCloseable> toClose = new ArrayDeque<>();
+        try {
+            return new Broker(new BrokerStartup(config, disk, threads, clock, random, controlPlane, toClose));
+        } catch (IOException e) {
+            toClose.forEach(BrokerStartup::closeQuietly);
+            throw DirectoryUnusableException.withRemedy(disk, e);
+        } catch (OutOfMemoryError e) {
+            toClose.forEach(BrokerStartup::closeQuietly);
+            throw new IOException(
+                    "not enough memory or threads to start: " + e.getMessage()
+                            + "; raise -Xmx, or ulimit -u (TasksMax of systemd, the pids limit of the container)",
+                    e);
+        } catch (RuntimeException | Error e) {
+            toClose.forEach(BrokerStartup::closeQuietly);
+            throw e;
+        }
+    }
+
+    private static void closeQuietly(AutoCloseable component) {
+        try {
+            component.close();
+        } catch (Exception e) {
+            log.error("A component of the broker could not be closed", e);
+        }
+    }
+
+    /**
+     * Returns the implementation of {@code service} that {@code splashdam-server} provides.
+     *
+     * @param purpose completes the sentence "Cannot …" in the message of the exception
+     */
+    static <T> T loadService(Class<T> service, String purpose) throws IOException {
+        return ServiceLoader.load(service)
+                .findFirst()
+                .orElseThrow(() -> new IOException("Cannot " + purpose
+                        + ": splashdam-server is not on the class path. Add the dependency"
+                        + " io.splashdam:splashdam-server."));
     }
 
     DynamicBrokerConfig config() {

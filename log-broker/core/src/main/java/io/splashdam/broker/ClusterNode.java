@@ -70,7 +70,7 @@ final class ClusterNode implements NodeMode {
         directory = opened;
         publishedImage = published;
         LocalQuorum.delete(opened.disk());
-        peers = Broker.loadService(Peers.Factory.class, "connect to other brokers")
+        peers = BrokerStartup.loadService(Peers.Factory.class, "connect to other brokers")
                 .open(config, controlPlane.interBrokerListener(), published, authentication);
         toClose.push(peers);
         if (peers instanceof Supervised threads) {
