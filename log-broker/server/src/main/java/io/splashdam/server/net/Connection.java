@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.splashdam.broker.limit.HeapBusyException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.ArrayDeque;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Represents a client's connection: its requests in flight and the order of its responses.
+ * Represents a client's connection. Passes its frames to the handler, and decides when its socket is read or closed.
  *
  * <p>Owned by its event loop. Any thread may call {@link #pause}, {@link #resume}, {@link #close}, {@link #execute},
  * and read or set the attachment.
@@ -32,7 +31,7 @@ public final class Connection {
     private final ListenerSettings settings;
     private final Admission admission;
     private final FrameAssembler assembler;
-    private final ArrayDeque<PendingResponse> pendingResponses = new ArrayDeque<>();
+    private final ResponseQueue responses;
     private final AtomicInteger pauses = new AtomicInteger();
     private final AtomicBoolean isWriteScheduled = new AtomicBoolean();
     private final Runnable writeTask = this::writeScheduled;
@@ -46,20 +45,6 @@ public final class Connection {
 
     /** Set by {@link #close}, so that frames that were received already are not processed while the socket closes. */
     private volatile boolean isClosing;
-
-    /** Bytes of requests that have no response yet. */
-    private long heldBytes;
-
-    /** Responses that were handed to the socket but have not been written completely. */
-    private int unsentResponses;
-
-    /** Bytes of {@link #unsentResponses}. */
-    private long unsentBytes;
-
-    /** The memory of {@link #unsentResponses}. Records that are sent from their files need none. */
-    private long unsentMemoryBytes;
-
-    private long writtenCount;
 
     /**
      * Size in bytes of the frame that the handler is processing. -1 if there is none, or if the handler has called
@@ -86,6 +71,7 @@ public final class Connection {
         this.channel = channel;
         this.socketListener = socketListener;
         this.settings = socketListener.settings();
+        this.responses = new ResponseQueue(this, channel, settings);
         this.peer = String.valueOf(channel.remoteAddress());
         this.address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
         this.activeTick = socketListener.tick();
@@ -112,9 +98,8 @@ public final class Connection {
                     "Expected expect() once per frame and within onFrame, but " + this + " has no frame");
         }
         PendingResponse response = new PendingResponse(this, frameShare, currentFrameBytes);
-        heldBytes += currentFrameBytes;
         currentFrameBytes = -1;
-        pendingResponses.add(response);
+        responses.add(response);
         return response;
     }
 
@@ -304,12 +289,7 @@ public final class Connection {
         isClosed = true;
         endLogin();
         assembler.close();
-        PendingResponse response;
-        while ((response = pendingResponses.poll()) != null) {
-            response.discard();
-            response.releaseRequest();
-        }
-        heldBytes = 0;
+        responses.discardPending();
         admission.leave();
     }
 
@@ -347,18 +327,14 @@ public final class Connection {
      * idle or if the rest of a frame has not arrived in time.
      */
     void sweep(long tick, long tickMs) {
-        long memoryBytes = unsentMemoryBytes
-                + pendingResponses.stream()
-                        .mapToLong(PendingResponse::memoryBytes)
-                        .sum();
-        String reason = admission.reasonToEvict(assembler, memoryBytes, writtenCount);
+        String reason = admission.reasonToEvict(assembler, responses.memoryBytes(), responses.writtenCount());
         if (reason != null) {
             close(reason);
         } else if (assembler.isStalled()) {
             admission.retryFrameMemory();
         }
         long silentMs = (tick - activeTick) * tickMs;
-        if (isClosed || !pendingResponses.isEmpty() || pauses.get() > 0) {
+        if (isClosed || responses.hasPending() || pauses.get() > 0) {
             return;
         }
         if (assembler.isInsideFrame() && silentMs >= settings.receiveTimeoutMs()) {
@@ -392,10 +368,7 @@ public final class Connection {
 
     /** Called when a response of {@code bytes} has been written, or when writing it has failed. */
     void onResponseWritten(long bytes, long memoryBytes) {
-        writtenCount++;
-        unsentMemoryBytes -= memoryBytes;
-        unsentResponses--;
-        unsentBytes -= bytes;
+        responses.onWritten(bytes, memoryBytes);
         activeTick = socketListener.tick();
         if (isDraining || !channel.config().isAutoRead()) {
             advance();
@@ -416,7 +389,7 @@ public final class Connection {
             do {
                 processFrames();
                 // While a burst of bytes is being read, responses are collected for one flush at its end.
-            } while (!isReading && writeResponses());
+            } while (!isReading && responses.write());
             // Netty's pool throws OutOfMemoryError when the direct memory is used up.
         } catch (RuntimeException | OutOfMemoryError unexpected) {
             fail(unexpected);
@@ -434,7 +407,7 @@ public final class Connection {
      */
     private void updateReading() {
         String violation = assembler.violation();
-        if (isDraining && pendingResponses.isEmpty() && unsentResponses == 0) {
+        if (isDraining && responses.isEmpty()) {
             if (isLingering) {
                 channel.config().setAutoRead(false);
                 schedule(channel::close, LINGER_MS);
@@ -467,11 +440,9 @@ public final class Connection {
                 && !isClosing
                 && !isDraining
                 && pauses.get() == 0
-                && pendingResponses.size() + unsentResponses < settings.maxFramesPerConnection()
-                && heldBytes < settings.maxHeldBytesPerConnection()
-                && unsentBytes < settings.maxResponseBytesPerConnection()
+                && responses.hasRoom()
                 // One request is always allowed, because those that wait may depend on it.
-                && (pendingResponses.isEmpty() || admission.share().heap().hasRoom());
+                && (!responses.hasPending() || admission.share().heap().hasRoom());
     }
 
     private void process(ByteBuf frame) {
@@ -497,37 +468,6 @@ public final class Connection {
             frameShare.requests().release(bytes);
             currentFrameBytes = -1;
         }
-    }
-
-    /**
-     * Writes all responses before the first pending one, with one flush. Returns whether there were any, including
-     * those that send nothing.
-     */
-    private boolean writeResponses() {
-        boolean hasResponded = false;
-        boolean hasWritten = false;
-        PendingResponse response;
-        while ((response = pendingResponses.peek()) != null) {
-            Payload payload = response.payload();
-            if (payload == null) {
-                break;
-            }
-            hasResponded = true;
-            pendingResponses.poll();
-            heldBytes -= response.frameBytes();
-            response.releaseRequest();
-            if (payload != Payload.NONE) {
-                hasWritten = true;
-                unsentResponses++;
-                unsentBytes += payload.bytes();
-                unsentMemoryBytes += payload.memoryBytes();
-                payload.writeTo(channel, channel.newPromise().addListener(new PendingResponse.Written(this, payload)));
-            }
-        }
-        if (hasWritten) {
-            channel.flush();
-        }
-        return hasResponded;
     }
 
     @Override
