@@ -308,7 +308,9 @@ public final class Checkpointer implements LogCheckpoint {
 
     private void writeFile(CheckpointFile file, Collection<PartitionLog> sampled) throws IOException {
         try {
-            replace(file.encode());
+            ByteBuffer bytes = file.encode();
+            writeOutage.writeUsingReserve(
+                    "the checkpoint", () -> LogFiles.replace(disk, CheckpointFile.PATH, bytes.duplicate()));
         } catch (IOException e) {
             // The next checkpoint writes the whole file again.
             sampled.forEach(this::noteDirty);
@@ -319,18 +321,6 @@ public final class Checkpointer implements LogCheckpoint {
         } catch (IOException e) {
             journal.fail(e);
             throw e;
-        }
-    }
-
-    private void replace(ByteBuffer checkpoint) throws IOException {
-        try {
-            LogFiles.replace(disk, CheckpointFile.PATH, checkpoint.duplicate());
-        } catch (IOException e) {
-            if (!writeOutage.releaseReserve()) {
-                throw e;
-            }
-            writeOutage.begin("the checkpoint", e);
-            LogFiles.replace(disk, CheckpointFile.PATH, checkpoint);
         }
     }
 

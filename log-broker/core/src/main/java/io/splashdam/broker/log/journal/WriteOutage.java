@@ -1,6 +1,7 @@
 package io.splashdam.broker.log.journal;
 
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.log.LogCheckpoint.FileAction;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
 import io.splashdam.broker.observe.EventLine;
@@ -148,11 +149,21 @@ public final class WriteOutage {
         }
     }
 
-    /**
-     * Deletes the reserve file, so that a file that is needed to free space can be written. Returns false if there is
-     * none.
-     */
-    synchronized boolean releaseReserve() throws IOException {
+    /** Writes a file that is needed to free space. If that fails, deletes the reserve file and tries once more. */
+    void writeUsingReserve(String what, FileAction write) throws IOException {
+        try {
+            write.run();
+        } catch (IOException e) {
+            if (!releaseReserve()) {
+                throw e;
+            }
+            begin(what, e);
+            write.run();
+        }
+    }
+
+    /** Deletes the reserve file. Returns false if there is none. */
+    private synchronized boolean releaseReserve() throws IOException {
         if (!disk.exists(RESERVE_FILE)) {
             return false;
         }
