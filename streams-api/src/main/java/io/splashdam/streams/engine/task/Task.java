@@ -3,19 +3,15 @@ package io.splashdam.streams.engine.task;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
-import io.splashdam.state.StoredHeaders;
-import io.splashdam.state.VersionChanges;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Punctuations;
 import io.splashdam.streams.engine.operator.ReplayTarget;
-import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StatelessOperator;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.WaitingRecords;
-import io.splashdam.streams.engine.serde.HeadersCodec;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.OperatorTimes;
@@ -23,8 +19,6 @@ import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.time.TimedTask;
 import io.splashdam.streams.processor.TaskId;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,8 +28,6 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +36,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the thread that runs it. Created by {@link TaskBuilder}.
  */
 public final class Task implements TimedTask, AutoCloseable {
-    /** Well below the default of {@code message.timestamp.after.max.ms}, which is one hour. */
-    private static final long MAX_CHANGE_AHEAD_MS = 600_000;
-
     /** The end of a backfill commits when the operators of a task have received this many records. */
     private static final int MAX_CLOSING_RECORDS = 20_000;
 
@@ -60,7 +49,7 @@ public final class Task implements TimedTask, AutoCloseable {
     private final List<Map<String, Operator>> stages = new ArrayList<>();
     private final Map<String, DeferringOperator> deferring = new LinkedHashMap<>();
     private final @Nullable StateStores stores;
-    private final Map<String, Outputs.TopicOutput> changelogs;
+    private final ChangelogWriter changelogWriter;
     private final TaskProgress taskProgress;
     private final Punctuations punctuations;
     private final TaskPosition position;
@@ -109,7 +98,7 @@ public final class Task implements TimedTask, AutoCloseable {
             }
         });
         this.stores = stores;
-        this.changelogs = changelogs;
+        this.changelogWriter = new ChangelogWriter(id.partition(), changelogs);
         this.taskProgress = taskProgress;
         this.punctuations = punctuations;
     }
@@ -429,87 +418,20 @@ public final class Task implements TimedTask, AutoCloseable {
         }
     }
 
-    /**
-     * Appends all changes since the last commit to the changelogs: the last value of each key, or every version in a
-     * versioned store. Returns the number of changes, also of stores without a changelog, which need a flush too.
-     */
+    /** Appends all changes since the last commit to the changelogs. Returns the result of {@link ChangelogWriter#write}. */
     public int writeChangelogs() {
-        int changes = 0;
-        if (stores != null) {
-            stores.writeThrough();
-            for (RawStore store : stores.all()) {
-                Outputs.TopicOutput changelog = changelogs.get(store.name());
-                if (changelog != null) {
-                    writeChangelog(store, changelog);
-                }
-                changes += store.dirtyCount();
-            }
+        long latestMs = lastPunctuationMs;
+        for (TaskInput source : inputs) {
+            latestMs = Math.max(latestMs, source.partitionTimeMs());
         }
+        int changes = stores == null ? 0 : changelogWriter.write(stores, latestMs, taskProgress.wallClockMs());
         lastPunctuationMs = TaskProgress.NONE;
         return changes;
     }
 
-    /**
-     * Returns a time that is not before those of the records and punctuations that have changed the stores, unless it
-     * is so far in the future that a broker may reject it. The record with that time may not have changed any store.
-     */
-    private long changeTimeMs() {
-        long timeMs = lastPunctuationMs;
-        for (TaskInput source : inputs) {
-            timeMs = Math.max(timeMs, source.partitionTimeMs());
-        }
-        long nowMs = taskProgress.wallClockMs();
-        return timeMs == TaskProgress.NONE || timeMs - nowMs > MAX_CHANGE_AHEAD_MS ? nowMs : timeMs;
-    }
-
-    private void writeChangelog(RawStore store, Outputs.TopicOutput changelog) {
-        VersionChanges versions = store.versionChanges();
-        Row change = Row.reusable();
-        if (versions != null) {
-            versions.forEach((timeMs, streamTimeMs, bytes, keyAt, keyLength, valueAt, valueLength) -> {
-                change.key().wrapBytes(bytes, keyAt, keyLength);
-                change.value().wrapBytes(bytes, valueAt, valueLength);
-                List<Header> headers = streamTimeMs >= timeMs
-                        ? List.of()
-                        : List.of(new RecordHeader(
-                                VersionChanges.STREAM_TIME,
-                                Long.toString(streamTimeMs).getBytes(StandardCharsets.UTF_8)));
-                changelog.append(id.partition(), change.reuse(timeMs, headers, null));
-            });
-            return;
-        }
-        byte[] arena = store.arena();
-        int prefixBytes = store.spec().layout().prefixBytes();
-        int keyPrefixBytes = store.spec().shape().prefixBytes();
-        ByteBuffer view = ByteBuffer.wrap(arena);
-        long changeTimeMs = changeTimeMs();
-        for (int i = 0; i < store.dirtyCount(); i++) {
-            int slot = store.dirtySlot(i);
-            int valueLength = store.valueLength(slot);
-            boolean hasTimestamp = valueLength >= 0 && store.spec().layout().hasTimestamp();
-            int keyAt = store.keyAt(slot) + keyPrefixBytes;
-            int keyLength = store.keyLength(slot) - keyPrefixBytes;
-            int valueAt = store.valueAt(slot) + prefixBytes;
-            List<Header> headers = List.of();
-            if (store.spec().hasHeadersAt(arena, store.keyAt(slot), store.keyLength(slot))) {
-                headers = HeadersCodec.ofChange(store, slot);
-                valueAt = valueLength < 0 ? valueAt : StoredHeaders.end(arena, valueAt);
-            }
-            // The retention of the changelog depends on the timestamps. The time in a key may be later than its
-            // record's.
-            long timestampMs = hasTimestamp
-                    ? view.getLong(store.valueAt(slot))
-                    : Math.max(changeTimeMs, store.spec().shape().timeMs(arena, keyAt, keyLength));
-            change.key().wrapBytes(arena, keyAt, keyLength);
-            change.value()
-                    .wrapBytes(arena, valueAt, valueLength < 0 ? -1 : store.valueAt(slot) + valueLength - valueAt);
-            changelog.append(id.partition(), change.reuse(timestampMs, headers, null));
-        }
-    }
-
     /** Returns the changelogs by the names of their stores. */
     public Map<String, Outputs.TopicOutput> changelogs() {
-        return changelogs;
+        return changelogWriter.changelogs();
     }
 
     /** Called when a commit of everything processed so far has begun. Later changes belong to the next commit. */
