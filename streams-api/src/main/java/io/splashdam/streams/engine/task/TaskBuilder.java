@@ -4,36 +4,27 @@ import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.metrics.AppMetrics;
-import io.splashdam.streams.engine.metrics.CallMeter;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.DeferringOperator;
-import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.OperatorFailure;
-import io.splashdam.streams.engine.operator.OperatorFailureHandler;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.PassThrough;
-import io.splashdam.streams.engine.operator.Punctuations;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowTopicExtractor;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.TaskThread;
-import io.splashdam.streams.engine.operator.WaitingRecords;
-import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.serde.DeclarationCheck;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.time.CallStages;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
-import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.FlushStages;
@@ -52,9 +43,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -68,24 +57,15 @@ public final class TaskBuilder {
     private final SubTopology part;
     private final int partition;
     private final Environment environment;
-    private final Map<String, Output> outputs = new HashMap<>();
+    private final TaskContext context;
     private final Map<String, Operator> operators = new LinkedHashMap<>();
     private final TaskProgress taskProgress;
-    private final Map<String, Object> shared = new HashMap<>();
-    private final Map<String, Drops> drops = new HashMap<>();
     private final Map<String, SinkTarget> packed = new HashMap<>();
-    private final DeclarationCheck declarations = new DeclarationCheck();
-    private final DelayedStores delayedStores = new DelayedStores();
-    private final Map<String, Header> changelogHeaders = new HashMap<>();
     private final FailurePolicy policy;
-    private final Punctuations punctuations;
     private final TaskMeter meter;
     private final OrderPlan order;
     private final CallStages stages;
     private final CallPaths callPaths;
-
-    /** Null if the topology has no asynchronous call. */
-    private final @Nullable WaitingPlaces places;
 
     /**
      * Holds the environment of a task.
@@ -124,33 +104,16 @@ public final class TaskBuilder {
     /** Creates a builder for the task that runs a sub-topology for one partition. */
     public TaskBuilder(ProcessorTopology topology, SubTopology part, int partition, Environment environment) {
         this.partition = partition;
-        this.taskProgress = new TaskProgress(
-                new TaskClock(
-                        part,
-                        environment.order().plan(),
-                        environment.order().sequencer(),
-                        environment.order().isFuture()),
-                topology::storedName);
-        this.meter = new TaskMeter(
-                new TaskId(part.id(), partition).toString(),
-                part.nodes().stream().map(TopologyNode::name).toList(),
-                () -> taskProgress.operatorTimes().earliestMs(taskProgress.streamTimeMs()));
-        this.policy = new FailurePolicy(
-                new TaskId(part.id(), partition),
-                topology::nodeLabel,
-                this::drops,
-                taskProgress,
-                meter,
-                environment.handlers().forTask(),
-                environment.outputs());
-        this.punctuations = new Punctuations(policy.failureHandler(), meter);
+        this.context = new TaskContext(topology, part, partition, environment);
+        this.taskProgress = context.taskProgress;
+        this.meter = context.meter;
+        this.policy = context.policy;
         this.topology = topology;
         this.part = part;
         this.environment = environment;
         this.order = environment.order().plan();
         this.stages = order.stages(part.id());
         this.callPaths = new CallPaths(topology);
-        this.places = CallStore.count(topology) == 0 ? null : new WaitingPlaces(topology, part, partition, environment);
     }
 
     /**
@@ -184,11 +147,8 @@ public final class TaskBuilder {
             stores.all().forEach(RawStore::allowCommittedReads);
         }
 
-        for (TopologyNode topologyNode : part.nodes()) {
-            outputs.put(topologyNode.name(), new Output(policy.failureHandler()));
-        }
-        if (places != null) {
-            places.addClock(taskProgress.clock());
+        if (context.places != null) {
+            context.places.addClock(taskProgress.clock());
         }
         Map<String, TaskInput> sources = new LinkedHashMap<>();
         for (TopologyNode topologyNode : part.nodes()) {
@@ -208,7 +168,7 @@ public final class TaskBuilder {
             if (store.hasOwnChangelog()) {
                 String topic = environment.changelogTopic().apply(store.name());
                 Outputs.TopicOutput changelog = environment.outputs().topic(topic);
-                Header header = changelogHeaders.get(store.name());
+                Header header = context.changelogHeaders.get(store.name());
                 changelogs.put(
                         store.name(), header == null ? changelog : new OutputWithHeader(changelog, List.of(header)));
             }
@@ -224,7 +184,7 @@ public final class TaskBuilder {
                 stores,
                 changelogs,
                 taskProgress,
-                punctuations,
+                context.punctuations,
                 meter,
                 environment.order(),
                 onClosed);
@@ -235,42 +195,24 @@ public final class TaskBuilder {
     }
 
     private void setPositions(Task task, StateStores stores) {
-        Set<String> delayed = delayedStores.of(part);
+        Set<String> delayed = context.delayedStores.of(part);
         for (RawStore store : stores.all()) {
             store.setInputPosition(task.position().ofStore(store.spec().isLogged(), delayed.contains(store.name())));
         }
-    }
-
-    private Drops drops(String node) {
-        return drops.computeIfAbsent(
-                node,
-                any -> new Drops(
-                        node,
-                        topology.nodeLabel(node),
-                        taskProgress,
-                        environment.metrics().drops()));
-    }
-
-    private Output output(String node) {
-        Output output = outputs.get(node);
-        if (output == null) {
-            throw new IllegalStateException("Expected an output of node " + node + ", but found none");
-        }
-        return output;
     }
 
     private void join(TopologyNode topologyNode, Operator operator) {
         operators.put(topologyNode.name(), operator);
         if (operator instanceof DeferringOperator || stages.of(topologyNode.name()) > 0) {
             (operator instanceof DeferringOperator ? List.of(topologyNode.name()) : topologyNode.parents())
-                    .forEach(delayedStores::addHolding);
+                    .forEach(context.delayedStores::addHolding);
         }
         boolean isGuarded = topologyNode instanceof ProcessorNode processor
                 && processor.operator() instanceof OperatorFactory factory
                 && factory.runsUserCode();
         topologyNode
                 .parents()
-                .forEach(parent -> output(parent)
+                .forEach(parent -> context.output(parent)
                         .add(
                                 topologyNode.name(),
                                 operator,
@@ -281,7 +223,8 @@ public final class TaskBuilder {
 
     private Output.@Nullable Edge edge(String parent, TopologyNode child) {
         UnaryOperator<Row> ids = callPaths.ids(parent, child);
-        Output.Edge gated = places == null ? null : places.ofEdge(parent, child, output(parent));
+        Output.Edge gated =
+                context.places == null ? null : context.places.ofEdge(parent, child, context.output(parent));
         if (ids == null) {
             return gated;
         }
@@ -349,18 +292,14 @@ public final class TaskBuilder {
                 Codecs.forTopic(serdes.key(RequiredSerdes.user(topology, node), keySerde), topicInLog(topic)),
                 environment.omitsValues() && RequiredSerdes.isValueless(topology, topic)
                         ? OmittedValueSerde.INSTANCE
-                        : checked(Codecs.forTopic(
+                        : context.checked(Codecs.forTopic(
                                 serdes.value(RequiredSerdes.user(topology, node), valueSerde), topicInLog(topic))),
                 topology.hasChangeValues(topic));
     }
 
-    private Codec<?> checked(Codec<?> values) {
-        return environment.commitsEachRecord() ? declarations.of(values) : values;
-    }
-
     /** Returns the context of a source, which is connected to no store. */
     private OperatorContext contextOf(SourceNode source) {
-        return new Context(
+        return context.of(
                 new ProcessorNode(source.name(), List.of(source.name()), PassThrough.factory(), List.of()), null);
     }
 
@@ -373,7 +312,7 @@ public final class TaskBuilder {
         if (!(node.operator() instanceof OperatorFactory factory)) {
             throw new TopologyException("processor " + node.name() + " has no operator");
         }
-        if (stores != null && (order.isOrdered(part.id()) || isOrderOfTime())) {
+        if (stores != null && (order.isOrdered(part.id()) || context.isOrderOfTime())) {
             node.stores().stream()
                     .filter(name ->
                             part.stores().stream().anyMatch(spec -> spec.name().equals(name)))
@@ -383,7 +322,7 @@ public final class TaskBuilder {
         if (environment.order().isBackfill() && closesByTime(node)) {
             taskProgress.clock().of(node.name()).stop(taskProgress.operatorTimes());
         }
-        return meter.of(node.name()).call(() -> factory.create(new Context(node, stores)));
+        return meter.of(node.name()).call(() -> factory.create(context.of(node, stores)));
     }
 
     private Operator sink(SinkNode sink) {
@@ -426,11 +365,6 @@ public final class TaskBuilder {
         return operator;
     }
 
-    /** A test driver needs no plan for this order, but its operators must give the same results. */
-    private boolean isOrderOfTime() {
-        return TaskOrder.isByTime(environment.serdes().appConfigs());
-    }
-
     /** Returns true for an operator of the DSL with windows, with a history, or with records that event time releases. */
     private boolean closesByTime(ProcessorNode node) {
         return new Upstream(topology).hasWindows(node)
@@ -443,7 +377,7 @@ public final class TaskBuilder {
     /** A reader waits only for the writers that the plan knows. */
     private void expectNoOrderedReader(SinkNode sink, String topic) {
         // With watermarks, an application has a plan although it has given up the order.
-        if (!isOrderOfTime()) {
+        if (!context.isOrderOfTime()) {
             return;
         }
         order.orderedReader(part.id(), topic).ifPresent(reader -> {
@@ -469,210 +403,5 @@ public final class TaskBuilder {
                                         order.part(part.id()).writer(partition),
                                         environment.order().sequencer().stamp()))
                 : environment.outputs().topic(inLog);
-    }
-
-    private final class Context implements OperatorContext {
-        private final ProcessorNode node;
-        private final @Nullable StateStores stores;
-
-        Context(ProcessorNode node, @Nullable StateStores stores) {
-            this.node = node;
-            this.stores = stores;
-        }
-
-        @Override
-        public String name() {
-            return node.name();
-        }
-
-        @Override
-        public String label(String name) {
-            return topology.nodeLabel(name);
-        }
-
-        @Override
-        public String applicationId() {
-            return environment.applicationId();
-        }
-
-        @Override
-        public Map<String, Object> appConfigs() {
-            return environment.serdes().appConfigs();
-        }
-
-        @Override
-        public File stateDir() {
-            return environment.stateDir().get();
-        }
-
-        @Override
-        public StreamsMetrics metrics() {
-            return environment.metrics();
-        }
-
-        @Override
-        public String taskId() {
-            return new TaskId(part.id(), partition).toString();
-        }
-
-        @Override
-        public int partition() {
-            return partition;
-        }
-
-        @Override
-        public @Nullable SharedStore sharedStore(String name) {
-            return environment.shared().apply(name);
-        }
-
-        @Override
-        // The same name is always used with the same type.
-        @SuppressWarnings("unchecked")
-        public <T> T shared(String name, Supplier<T> factory) {
-            return (T) shared.computeIfAbsent(name, any -> factory.get());
-        }
-
-        @Override
-        public TaskProgress progress() {
-            return taskProgress;
-        }
-
-        @Override
-        public Drops drops() {
-            return TaskBuilder.this.drops(node.name());
-        }
-
-        @Override
-        public CallMeter callMeter() {
-            return meter.of(node.name()).addCalls();
-        }
-
-        @Override
-        public Punctuations punctuations() {
-            return punctuations;
-        }
-
-        @Override
-        public TaskThread thread() {
-            return environment.thread();
-        }
-
-        @Override
-        public WaitingRecords.Place callPlace(
-                @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde, Consumer<Row> receiver) {
-            return Objects.requireNonNull(places).ofCall(node, keySerde, valueSerde, receiver);
-        }
-
-        @Override
-        public boolean areCallsBlocking() {
-            return stages.blocking().contains(node.name());
-        }
-
-        @Override
-        public @Nullable OperatorFailureHandler failureHandler() {
-            // The upstream operator may have replaced the handler for its children.
-            return TaskBuilder.this.output(node.parents().get(0)).failureHandler();
-        }
-
-        @Override
-        public Output output() {
-            return TaskBuilder.this.output(node.name());
-        }
-
-        @Override
-        public RawStore store(String name) {
-            if (stores == null || !node.stores().contains(name)) {
-                throw new TopologyException("processor " + label(node.name()) + " is not connected to store " + name
-                        + "; name it where the processor is added, or with connectProcessorAndStateStores");
-            }
-            return stores.store(name);
-        }
-
-        @Override
-        public String changelogId(String store) {
-            return environment.topicId().apply(environment.changelogTopic().apply(store));
-        }
-
-        @Override
-        public void setChangelogHeader(String store, Header header) {
-            changelogHeaders.put(store, header);
-        }
-
-        @Override
-        public Codec<?> storeKeyCodec(String name) {
-            return keyCodec(name, topology.storeSerdes(name).key());
-        }
-
-        @Override
-        public long storeWindowSizeMs(String name) {
-            return topology.storeSerdes(name).windowSizeMs();
-        }
-
-        @Override
-        public Codec<?> storeValueCodec(String name) {
-            return valueCodec(name, topology.storeSerdes(name).value());
-        }
-
-        @Override
-        public void declareTable(String store, boolean isHeldUntilCommit) {
-            delayedStores.addTableWriter(node.name(), store);
-            if (isHeldUntilCommit) {
-                delayedStores.addHolding(node.name());
-            }
-        }
-
-        @Override
-        public boolean commitsEachRecord() {
-            return environment.commitsEachRecord();
-        }
-
-        @Override
-        public boolean isCaching() {
-            return environment.isCaching()
-                    // Event time would overtake changes that are held back until the commit.
-                    && !taskProgress.usesWatermarks();
-        }
-
-        @Override
-        public boolean isInitialValueOld() {
-            return !isOrderOfTime() && !order.isOrdered(part.id());
-        }
-
-        @Override
-        public boolean isOrderOfTime() {
-            return TaskBuilder.this.isOrderOfTime();
-        }
-
-        @Override
-        public boolean areResultsObserved() {
-            return part.childrenOf(node.name()).stream().anyMatch(child -> order.needsOrder(part, child.name()));
-        }
-
-        @Override
-        public Codec<?> keyCodec(String store, @Nullable Serde<?> chosen) {
-            return Codecs.reporting(
-                    Codecs.forStore(keySerde(chosen), topology.storeTopic(applicationId(), store)),
-                    topology.storeLabel(store));
-        }
-
-        @Override
-        public Codec<?> valueCodec(String store, @Nullable Serde<?> chosen) {
-            return Codecs.reporting(
-                    checked(Codecs.forStoreValues(
-                            valueSerde(chosen),
-                            topology.storeTopic(applicationId(), store),
-                            topology.hasHeaders(store))),
-                    topology.storeLabel(store));
-        }
-
-        @Override
-        public Serde<?> keySerde(@Nullable Serde<?> chosen) {
-            return environment.serdes().key(RequiredSerdes.user(topology, node.name()), chosen);
-        }
-
-        @Override
-        public Serde<?> valueSerde(@Nullable Serde<?> chosen) {
-            return environment.serdes().value(RequiredSerdes.user(topology, node.name()), chosen);
-        }
     }
 }
