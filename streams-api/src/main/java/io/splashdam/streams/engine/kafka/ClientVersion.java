@@ -1,7 +1,13 @@
 package io.splashdam.streams.engine.kafka;
 
+import java.lang.reflect.Constructor;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.config.ConfigException;
 
 /** Describes the version of kafka-clients on the class path, which a framework may have chosen. */
 public final class ClientVersion {
@@ -19,6 +25,32 @@ public final class ClientVersion {
             return true;
         } catch (ClassNotFoundException e) {
             return false;
+        }
+    }
+
+    /**
+     * Checks that kafka-clients has the internal classes for {@code group.protocol=streams}. They change in each version.
+     *
+     * @throws ConfigException if it has not
+     */
+    public static void checkStreamsProtocol() {
+        try {
+            Constructor<?> unused = Class.forName(
+                            "org.apache.kafka.clients.consumer.internals.StreamsRebalanceData",
+                            false,
+                            ClientVersion.class.getClassLoader())
+                    .getConstructor(
+                            UUID.class,
+                            Optional.class,
+                            Optional.class,
+                            Map.class,
+                            Map.class,
+                            Supplier.class,
+                            Supplier.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ConfigException(
+                    "group.protocol=streams requires kafka-clients 4.4, but another version is on the class path;"
+                            + " use that version, or group.protocol=classic");
         }
     }
 

@@ -30,7 +30,7 @@ final class KafkaAtLeastOnce implements OutputTransaction, SentRecords.Sender {
     private @Nullable Producer<byte[], byte[]> producer;
 
     KafkaAtLeastOnce(KafkaCluster cluster, ClientSettings settings, String applicationId) {
-        this(cluster, settings, applicationId, offsets -> cluster.commitOffsets(applicationId, offsets));
+        this(cluster, settings, applicationId, cluster.offsetsOf(applicationId)::commit);
     }
 
     /** Creates a commit that stores the offsets by calling {@code commit}. */

@@ -16,11 +16,9 @@ import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.topology.Profile;
-import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,10 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -42,17 +37,14 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -116,32 +108,6 @@ public final class KafkaCluster implements LogClient {
      */
     public static LogClient inNode(HostBroker host, String bootstrap, Map<String, ?> clientConfig) {
         return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), host, ClusterImage.OFFSETS_TOPIC);
-    }
-
-    /**
-     * Checks that kafka-clients has the internal classes for {@code group.protocol=streams}. They change in each version.
-     *
-     * @throws ConfigException if it has not
-     */
-    public static void checkStreamsProtocol() {
-        try {
-            Constructor<?> unused = Class.forName(
-                            "org.apache.kafka.clients.consumer.internals.StreamsRebalanceData",
-                            false,
-                            KafkaCluster.class.getClassLoader())
-                    .getConstructor(
-                            UUID.class,
-                            Optional.class,
-                            Optional.class,
-                            Map.class,
-                            Map.class,
-                            Supplier.class,
-                            Supplier.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ConfigException(
-                    "group.protocol=streams requires kafka-clients 4.4, but another version is on the class path;"
-                            + " use that version, or group.protocol=classic");
-        }
     }
 
     @Override
@@ -417,30 +383,19 @@ public final class KafkaCluster implements LogClient {
         return found == null ? new Config(List.of()) : found;
     }
 
-    @Override
-    public Map<TopicPartition, Long> committedOffsets(String applicationId) {
-        return committedOffsets(applicationId, offsets(applicationId, false).keySet());
+    GroupOffsets offsetsOf(String applicationId) {
+        return new GroupOffsets(admin, applicationId, topic -> partitionCount(topic) >= 0);
     }
 
-    /** Returns the stable offsets of a group. Waits for those of the given partitions that an open transaction may change. */
-    Map<TopicPartition, Long> committedOffsets(String applicationId, Set<TopicPartition> partitions) {
-        Map<TopicPartition, Long> committed = offsets(applicationId, true);
-        Set<TopicPartition> unstable = new HashSet<>(partitions);
-        unstable.removeAll(committed.keySet());
-        long sinceMs = InstantSource.system().millis();
-        while (!unstable.isEmpty()) {
-            admin.backOff(sinceMs, "waiting for a transaction with offsets of " + unstable);
-            stableOffsets(applicationId, unstable).forEach((partition, offset) -> {
-                unstable.remove(partition);
-                offset.ifPresent(found -> committed.put(partition, found));
-            });
-        }
-        return committed;
+    @Override
+    public Map<TopicPartition, Long> committedOffsets(String applicationId) {
+        GroupOffsets offsets = offsetsOf(applicationId);
+        return offsets.awaitStable(offsets.latest().keySet());
     }
 
     @Override
     public Map<TopicPartition, Long> latestCommittedOffsets(String applicationId) {
-        return offsets(applicationId, false);
+        return offsetsOf(applicationId).latest();
     }
 
     @Override
@@ -450,94 +405,17 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public Map<TopicPartition, Commit> latestCommits(String applicationId) {
-        return commits(applicationId, false);
+        return offsetsOf(applicationId).latestCommits();
     }
 
-    private Map<TopicPartition, Long> offsets(String applicationId, boolean isStable) {
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        commits(applicationId, isStable).forEach((partition, commit) -> offsets.put(partition, commit.offset()));
-        return offsets;
-    }
-
-    private Map<TopicPartition, Commit> commits(String applicationId, boolean isStable) {
-        Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> found = admin.callOrNull(
-                "reading the offsets of group " + applicationId,
-                client -> client.listConsumerGroupOffsets(
-                                applicationId, new ListConsumerGroupOffsetsOptions().requireStable(isStable))
-                        .partitionsToOffsetAndMetadata(),
-                GroupIdNotFoundException.class);
-        Map<TopicPartition, Commit> offsets = new HashMap<>();
-        if (found != null) {
-            found.forEach((partition, offset) -> {
-                if (offset != null) {
-                    offsets.put(KafkaOffsets.fromKafka(partition), new Commit(offset.offset(), offset.metadata()));
-                }
-            });
-        }
-        return offsets;
-    }
-
-    /**
-     * Returns the offsets that no open transaction can change. The response leaves out the other partitions, and
-     * contains null for a partition without a committed offset.
-     */
     @Override
     public Map<TopicPartition, OptionalLong> stableOffsets(String applicationId, Set<TopicPartition> partitions) {
-        Map<TopicPartition, OptionalLong> offsets = new HashMap<>();
-        offsetsOf(applicationId, partitions, true)
-                .forEach((partition, offset) -> offsets.put(
-                        KafkaOffsets.fromKafka(partition),
-                        offset == null ? OptionalLong.empty() : OptionalLong.of(offset.offset())));
-        return offsets;
+        return offsetsOf(applicationId).stable(partitions);
     }
 
     @Override
     public Map<TopicPartition, String> committedMetadata(String applicationId, Set<TopicPartition> partitions) {
-        Map<TopicPartition, String> metadata = new HashMap<>();
-        if (!partitions.isEmpty()) {
-            // The caller has waited for open transactions when it read the offsets.
-            var found = offsetsOf(applicationId, partitions, false);
-            for (TopicPartition partition : partitions) {
-                OffsetAndMetadata offset = found.get(KafkaOffsets.toKafka(partition));
-                metadata.put(partition, offset == null ? "" : offset.metadata());
-            }
-        }
-        return metadata;
-    }
-
-    private Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> offsetsOf(
-            String applicationId, Set<TopicPartition> partitions, boolean isStable) {
-        ListConsumerGroupOffsetsSpec wanted = new ListConsumerGroupOffsetsSpec()
-                .topicPartitions(partitions.stream().map(KafkaOffsets::toKafka).toList());
-        return admin.call(
-                "reading the offsets of group " + applicationId,
-                client -> client.listConsumerGroupOffsets(
-                                Map.of(applicationId, wanted),
-                                new ListConsumerGroupOffsetsOptions().requireStable(isStable))
-                        .partitionsToOffsetAndMetadata(applicationId));
-    }
-
-    /** Commits the offsets of a group without members, except those of deleted topics. */
-    void commitOffsets(
-            String applicationId, Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> nextOffsets) {
-        try {
-            alterOffsets(applicationId, nextOffsets);
-        } catch (LogAccessFailure e) {
-            if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-                throw e;
-            }
-            var existing = new HashMap<>(nextOffsets);
-            existing.keySet().removeIf(partition -> partitionCount(partition.topic()) < 0);
-            alterOffsets(applicationId, existing);
-        }
-    }
-
-    private void alterOffsets(
-            String applicationId, Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> nextOffsets) {
-        admin.call("committing the offsets of group " + applicationId, client -> {
-            AlterConsumerGroupOffsetsResult altered = client.alterConsumerGroupOffsets(applicationId, nextOffsets);
-            return altered.all();
-        });
+        return offsetsOf(applicationId).metadata(partitions);
     }
 
     @Override

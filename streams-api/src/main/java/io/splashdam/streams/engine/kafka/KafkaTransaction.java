@@ -401,7 +401,8 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         }
         log.warn("{}. Checking whether the commit succeeded", meaning.getMessage());
         open();
-        CommitOutcome outcome = CommitOutcome.of(offsets, cluster.committedOffsets(applicationId, offsets.keySet()));
+        CommitOutcome outcome =
+                CommitOutcome.of(offsets, cluster.offsetsOf(applicationId).awaitStable(offsets.keySet()));
         log.warn("The result of the interrupted commit of {} is {}", transactionalId, outcome);
         if (outcome == CommitOutcome.ABORTED) {
             throw meaning;

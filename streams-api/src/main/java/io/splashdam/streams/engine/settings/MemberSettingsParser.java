@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.settings;
 
 import io.splashdam.streams.GroupProtocol;
 import io.splashdam.streams.StreamsConfig;
-import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.kafka.ClientVersion;
 import io.splashdam.streams.engine.plan.MemberSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.processor.assignment.AssignmentConfigs;
@@ -28,7 +28,7 @@ record MemberSettingsParser(StreamsConfig config, PlugIns plugIns) {
             throw new UnsupportedOperationException(
                     "group.protocol=streams cannot read topics by a pattern. Set group.protocol=classic, or name the topics.");
         }
-        KafkaCluster.checkStreamsProtocol();
+        ClientVersion.checkStreamsProtocol();
         return GroupProtocol.STREAMS;
     }
 
