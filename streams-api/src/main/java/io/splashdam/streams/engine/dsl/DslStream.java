@@ -54,10 +54,7 @@ import io.splashdam.streams.processor.api.FixedKeyProcessorSupplier;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.AbstractMap;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -121,8 +118,10 @@ public final class DslStream<K, V> implements KStream<K, V> {
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> mapper, Named named) {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (KeyValueMapper<@Nullable Object, @Nullable Object, KeyValue<?, ?>>) (KeyValueMapper<?, ?, ?>) mapper;
-        String name =
-                add(given(named), "KSTREAM-MAP-", FlatMap.of((key, value) -> List.of(entry(map.apply(key, value)))));
+        String name = add(
+                given(named),
+                "KSTREAM-MAP-",
+                FlatMap.of((key, value) -> List.of(UserChoices.entry(map.apply(key, value)))));
         graph.merger().addKeyChange(name);
         return new DslStream<>(graph, name, null, null, true);
     }
@@ -174,19 +173,12 @@ public final class DslStream<K, V> implements KStream<K, V> {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (KeyValueMapper<@Nullable Object, @Nullable Object, Iterable<KeyValue<?, ?>>>)
                 (KeyValueMapper<?, ?, ?>) mapper;
-        String name = add(given(named), "KSTREAM-FLATMAP-", FlatMap.of((key, value) -> entries(map.apply(key, value))));
+        String name = add(
+                given(named),
+                "KSTREAM-FLATMAP-",
+                FlatMap.of((key, value) -> UserChoices.entries(map.apply(key, value))));
         graph.merger().addKeyChange(name);
         return new DslStream<>(graph, name, null, null, true);
-    }
-
-    private static Map.Entry<@Nullable Object, @Nullable Object> entry(KeyValue<?, ?> pair) {
-        return new AbstractMap.SimpleImmutableEntry<>(pair.key, pair.value);
-    }
-
-    private static List<Map.Entry<@Nullable Object, @Nullable Object>> entries(Iterable<KeyValue<?, ?>> pairs) {
-        List<Map.Entry<@Nullable Object, @Nullable Object>> entries = new ArrayList<>();
-        pairs.forEach(pair -> entries.add(entry(pair)));
-        return entries;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
@@ -11,6 +12,10 @@ import io.splashdam.streams.engine.topology.SinkPartitioner;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.TopicNameExtractor;
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -19,7 +24,7 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
-/** Shows users' functions about times, topics and partitions to sources and sinks. */
+/** Adapts the user's functions, and their results, to the types of sources, operators and sinks. */
 @SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
 public final class UserChoices {
 
@@ -107,5 +112,15 @@ public final class UserChoices {
                 return extractor;
             }
         };
+    }
+
+    static Map.Entry<@Nullable Object, @Nullable Object> entry(KeyValue<?, ?> pair) {
+        return new AbstractMap.SimpleImmutableEntry<>(pair.key, pair.value);
+    }
+
+    static List<Map.Entry<@Nullable Object, @Nullable Object>> entries(Iterable<KeyValue<?, ?>> pairs) {
+        List<Map.Entry<@Nullable Object, @Nullable Object>> entries = new ArrayList<>();
+        pairs.forEach(pair -> entries.add(entry(pair)));
+        return entries;
     }
 }
