@@ -186,7 +186,10 @@ public final class RecordDispatcher {
         return !queues.values().stream().allMatch(RecordQueue::isEmpty);
     }
 
-    /** See {@code TaskEngine.isBusy}. Records that wait for promises may need the next commit of this very thread. */
+    /**
+     * Returns true if records have been added and not processed, and need more than the progress of other tasks. Records
+     * that wait for promises may need the next commit of this very thread.
+     */
     public boolean isBusy() {
         for (ConnectedTasks group : groups) {
             if (!group.queues().stream().allMatch(RecordQueue::isEmpty)
@@ -199,7 +202,7 @@ public final class RecordDispatcher {
 
     /**
      * Asks for the records and promises that waiting records need. Returns the partitions from which no more records should
-     * be read for now.
+     * be read for now. Must be called before each poll.
      */
     public Set<TopicPartition> prepareRead() {
         refresh();
@@ -270,7 +273,10 @@ public final class RecordDispatcher {
         return groups.stream().flatMap(group -> Stream.ofNullable(group.clock()));
     }
 
-    /** See {@code TaskEngine.checkTime}. */
+    /**
+     * Returns a test that becomes true when the tasks have learned the times that their writers have committed by now.
+     * The next {@link #advanceClocks} applies them.
+     */
     public BooleanSupplier checkTime() {
         long round = context.nextRound();
         Map<RecordQueue, Long> ends = new HashMap<>();

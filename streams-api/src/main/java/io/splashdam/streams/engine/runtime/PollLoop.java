@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.CommitSchedule.Pressure;
 import io.splashdam.streams.engine.commit.CommitSchedule.Step;
+import io.splashdam.streams.engine.input.RecordDispatcher;
 import io.splashdam.streams.engine.input.TimeSlice;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
@@ -26,6 +27,8 @@ final class PollLoop {
 
     private final ThreadTasks tasks;
     private final TaskEngine engine;
+    private final RecordDispatcher dispatcher;
+    private final TaskCommitter committer;
     private final RecordSource source;
     private final CommitSchedule schedule;
     private final InstantSource clock;
@@ -49,6 +52,8 @@ final class PollLoop {
         this.knowsAllPartitions = knowsAllPartitions;
         this.tasks = tasks;
         this.engine = tasks.engine();
+        this.dispatcher = engine.dispatcher();
+        this.committer = engine.committer();
         this.source = tasks.source();
         this.schedule = schedule;
         this.clock = clock;
@@ -61,7 +66,7 @@ final class PollLoop {
         metrics.begin();
         punctuate();
         boolean hasRead = poll();
-        engine.finishCommitIfComplete();
+        committer.finishCommitIfComplete();
         // The poll may have waited for a record that was written after the pause.
         isPaused |= isPausing.getAsBoolean();
         isAwaitingPlan = (hasRead || isAwaitingPlan)
@@ -73,7 +78,7 @@ final class PollLoop {
     /** A punctuator may start asynchronous calls, so it does not run while a commit waits for them. */
     private void punctuate() {
         if (isPaused || isAwaitingCalls) {
-            engine.setReadTime(clock.millis());
+            dispatcher.setTime(clock.millis());
         } else if (engine.punctuate(clock.millis())) {
             metrics.punctuated();
         }
@@ -83,7 +88,7 @@ final class PollLoop {
      * Polls even if records are queued, because a member has to take part in rebalances. Returns true if it has read.
      */
     private boolean poll() {
-        source.pause(engine.prepareRead());
+        source.pause(dispatcher.prepareRead());
         SourceBatch batch = source.poll(waitMs());
         boolean hasRead = batch != null;
         int records = 0;
@@ -100,12 +105,12 @@ final class PollLoop {
             return isAwaitingPlan ? 1 : 0;
         }
         long commitMs = tasks.canCommit() && !isAwaitingCalls ? schedule.waitMs(clock.millis(), work()) : MAX_WAIT_MS;
-        return Math.min(MAX_WAIT_MS, Math.min(commitMs, Math.min(engine.asyncDueInMs(), engine.readDueInMs())));
+        return Math.min(MAX_WAIT_MS, Math.min(commitMs, Math.min(engine.asyncDueInMs(), dispatcher.roundDueInMs())));
     }
 
     /** While the group is rebalancing, commits have to wait, so the thread stops at its limits. */
     private boolean mayProcess() {
-        return !isPaused && !isAwaitingCalls && (tasks.canCommit() || engine.pressure() == Pressure.NONE);
+        return !isPaused && !isAwaitingCalls && (tasks.canCommit() || committer.pressure() == Pressure.NONE);
     }
 
     private void process() {
@@ -117,11 +122,11 @@ final class PollLoop {
 
     private void commitIfDue(boolean hasRead) {
         Step step = tasks.canCommit() ? schedule.next(clock.millis(), work(), hasRead) : Step.CONTINUE;
-        awaitCalls(step != Step.CONTINUE && engine.hasBlockingCalls());
+        awaitCalls(step != Step.CONTINUE && committer.hasBlockingCalls());
         if (step != Step.CONTINUE && !isAwaitingCalls) {
-            engine.beginCommit(source::wakeup);
+            committer.beginCommit(source::wakeup);
             if (step == Step.COMMIT) {
-                engine.finishCommit();
+                committer.finishCommit();
             }
             schedule.onCommit(clock.millis());
             metrics.committed();
@@ -137,16 +142,16 @@ final class PollLoop {
             log.warn(
                     "Commits wait for the calls of mapAsync, because {}. Until that changes, keep the"
                             + " time of all attempts of a call below transaction.timeout.ms; see docs/operators.md",
-                    engine.commitObstacle());
+                    committer.commitObstacle());
         }
     }
 
     private CommitSchedule.Work work() {
         return new CommitSchedule.Work(
                 engine.hasUncommitted(),
-                engine.isCommitting(),
+                committer.isCommitting(),
                 engine.hasPendingAsyncCalls(),
-                engine.isBusy() || source.hasBacklog(),
-                isPaused && engine.hasUncommitted() ? Pressure.COMMIT : engine.pressure());
+                dispatcher.isBusy() || source.hasBacklog(),
+                isPaused && engine.hasUncommitted() ? Pressure.COMMIT : committer.pressure());
     }
 }

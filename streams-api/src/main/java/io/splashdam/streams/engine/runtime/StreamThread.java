@@ -13,13 +13,10 @@ import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -49,12 +46,6 @@ public final class StreamThread {
     /** How long a closing thread waits for a rebalance, which can last until the session of another member expires. */
     private static final long MAX_CLOSING_REBALANCE_MS = 20_000;
 
-    /** Large caches are written in steps of about this size, because no records are processed meanwhile (ADR 92). */
-    private static final long WRITE_STEP_BYTES = 8L << 20;
-
-    /** Between two steps, the thread catches up with its input for this long. */
-    private static final long WRITE_STEP_GAP_MS = 200;
-
     private static final long REPLACE_DELAY_NS = 100_000_000;
     private static final long MAX_ROUND_END_MS = 1_000;
 
@@ -69,6 +60,7 @@ public final class StreamThread {
     private final WorkLimit cacheLimit;
 
     private final RestartPolicy restartPolicy;
+    private final ThreadRequests requests;
     private final DropCounts drops;
     private final Thread thread;
 
@@ -79,28 +71,15 @@ public final class StreamThread {
     private ThreadTasks tasks;
     private ThreadMetrics metrics = ThreadMetrics.NONE;
     private Set<TaskId> countedTasks = Set.of();
-    private long writeStepEndedMs;
-
-    /** The requests that the present engine works on, and its tests for them. */
-    private final Map<Awaited, BooleanSupplier> checks = new HashMap<>();
 
     private volatile TaskEngine engine;
     private volatile RecordSource source;
     private volatile boolean isRunningAllTasks;
-
-    /** Not null while a flush of the stores is requested. */
-    private volatile @Nullable Executor storeFlusher;
-
-    private volatile @Nullable EndInputRequest endInputRequest;
-    private final Queue<Awaited> awaited = new ConcurrentLinkedQueue<>();
     private volatile boolean isClosing;
     private volatile boolean isKeepingMembership;
     private volatile boolean isClosingAllInstances;
     private volatile boolean isPaused;
     private volatile boolean hasEnded;
-
-    /** A request to commit as soon as a test, which this thread creates, becomes true. */
-    private record Awaited(Function<TaskEngine, BooleanSupplier> check, CountDownLatch done) {}
 
     /** Receives state changes of the thread. All methods are called by the stream thread. */
     public interface Listener {
@@ -129,9 +108,6 @@ public final class StreamThread {
         void ended(@Nullable Throwable failure);
     }
 
-    /** A request for {@link TaskEngine#endInput}. It is repeated if its commit fails. */
-    private record EndInputRequest(Predicate<TaskEngine> step, CompletableFuture<Boolean> done) {}
-
     /**
      * Creates the thread and its engine without starting the thread.
      *
@@ -154,10 +130,11 @@ public final class StreamThread {
         this.idleCommitIntervalMs = idleCommitIntervalMs;
         this.clock = clock;
         this.appMetrics = appMetrics;
-        this.cacheLimit =
-                new WorkLimit(engine.flushBudgetMs(commitIntervalMs), FIRST_CACHED_CHANGES, Integer.MAX_VALUE);
+        this.cacheLimit = new WorkLimit(
+                engine.committer().flushBudgetMs(commitIntervalMs), FIRST_CACHED_CHANGES, Integer.MAX_VALUE);
         this.listener = listener;
         this.restartPolicy = new RestartPolicy(name);
+        this.requests = new ThreadRequests(clock);
         this.drops = appMetrics.drops();
         this.thread = new Thread(this::run, name);
         this.background = Executors.newCachedThreadPool(work -> {
@@ -202,7 +179,7 @@ public final class StreamThread {
         try {
             closeBackground();
             failure = closeResources(failure);
-            rejectEndInput();
+            requests.rejectEndInput();
             logDrops(true);
             metrics.close();
             listener.ended(failure);
@@ -235,7 +212,8 @@ public final class StreamThread {
             return true;
         } catch (RuntimeException e) {
             boolean waitsForCluster = (tasks.waitsForCluster() || listener.waitsForCluster()) && !isClosing;
-            if (!restartPolicy.allowsRestart(e, waitsForCluster, engine.hasCommitted(), clock.millis())) {
+            if (!restartPolicy.allowsRestart(
+                    e, waitsForCluster, engine.committer().hasCommitted(), clock.millis())) {
                 throw e;
             }
             return false;
@@ -279,15 +257,13 @@ public final class StreamThread {
 
     private void loop() {
         CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
-        checks.clear();
+        requests.onNewEngine();
         PollLoop pollLoop = new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions);
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
             countTasks();
             logDrops(false);
-            writeStoresIfRequested();
-            endInputIfRequested();
-            commitIfAwaited();
+            requests.run(tasks, isRunningAllTasks, () -> isPaused);
             engine.forwardAsyncResults();
             if (tasks.isStandby()) {
                 standBy();
@@ -301,7 +277,7 @@ public final class StreamThread {
     /** A member cannot commit while it joins its group. Without a commit, the next run would repeat its outputs. */
     private void finishRebalance(PollLoop pollLoop) {
         long endMs = clock.millis() + MAX_CLOSING_REBALANCE_MS;
-        while (!tasks.canCommit() && engine.hasUncommittedOutputs() && clock.millis() < endMs) {
+        while (!tasks.canCommit() && engine.committer().hasUncommittedOutputs() && clock.millis() < endMs) {
             startReadyTasks();
             pollLoop.run(() -> true);
         }
@@ -337,46 +313,6 @@ public final class StreamThread {
         }
     }
 
-    private void writeStoresIfRequested() {
-        Executor flusher = storeFlusher;
-        if (flusher == null || !tasks.canCommit() || Math.abs(clock.millis() - writeStepEndedMs) < WRITE_STEP_GAP_MS) {
-            return;
-        }
-        if (engine.writeStores(WRITE_STEP_BYTES)) {
-            storeFlusher = null;
-            flusher.execute(engine::flushStores);
-        } else {
-            writeStepEndedMs = clock.millis();
-        }
-    }
-
-    private void endInputIfRequested() {
-        EndInputRequest request = endInputRequest;
-        if (request != null && isRunningAllTasks && !tasks.isStandby() && tasks.canCommit()) {
-            boolean hasChanged = request.step().test(engine);
-            if (!engine.isEndUnfinished()) {
-                endInputRequest = null;
-                request.done().complete(hasChanged);
-            }
-        }
-    }
-
-    private void commitIfAwaited() {
-        for (Awaited request : awaited) {
-            if (checks.computeIfAbsent(request, any -> request.check().apply(engine))
-                            .getAsBoolean()
-                    && tasks.canCommit()) {
-                if (!isPaused) {
-                    engine.punctuate(clock.millis());
-                    engine.commitIfNeeded();
-                }
-                awaited.remove(request);
-                checks.remove(request);
-                request.done().countDown();
-            }
-        }
-    }
-
     /** Closes everything, even if closing one resource fails. Returns the first failure. */
     private @Nullable Throwable closeResources(@Nullable Throwable before) {
         Throwable failure = before;
@@ -393,13 +329,6 @@ public final class StreamThread {
             }
         }
         return failure;
-    }
-
-    private void rejectEndInput() {
-        EndInputRequest end = endInputRequest;
-        if (end != null) {
-            end.done().complete(false);
-        }
     }
 
     /** A request that outlasts the application would open the connections of the log client again. */
@@ -424,7 +353,7 @@ public final class StreamThread {
 
     /** See {@link CommitCycle#awaitFinished}. May be called by any thread. */
     public boolean awaitPendingCommit(long timeoutNs) throws InterruptedException {
-        return engine.awaitPendingCommit(timeoutNs);
+        return engine.committer().awaitPendingCommit(timeoutNs);
     }
 
     /**
@@ -432,7 +361,7 @@ public final class StreamThread {
      * results. May be called by any thread.
      */
     public CountDownLatch followWriters() {
-        return await(TaskEngine::checkTime);
+        return await(current -> current.dispatcher().checkTime());
     }
 
     /** Returns such a latch for the dead letters that have been replayed until now. */
@@ -441,10 +370,9 @@ public final class StreamThread {
     }
 
     private CountDownLatch await(Function<TaskEngine, BooleanSupplier> check) {
-        var request = new Awaited(check, new CountDownLatch(1));
-        awaited.add(request);
+        CountDownLatch done = requests.commitWhen(check);
         wakeup();
-        return request.done();
+        return done;
     }
 
     /** Returns true if this thread runs the task. May be called by any thread. */
@@ -464,17 +392,16 @@ public final class StreamThread {
      * @param flusher waits for the disk, after this thread has written the changes
      */
     public void flushStores(Executor flusher) {
-        storeFlusher = flusher;
+        requests.flushStores(flusher);
         wakeup();
     }
 
     /** Requests {@link TaskEngine#endInput}. Only one request may be pending. May be called by any thread. */
     public CompletableFuture<Boolean> endInput(Predicate<TaskEngine> step) {
-        CompletableFuture<Boolean> done = new CompletableFuture<>();
-        endInputRequest = new EndInputRequest(step, done);
+        CompletableFuture<Boolean> done = requests.endInput(step);
         wakeup();
         if (hasEnded) {
-            rejectEndInput();
+            requests.rejectEndInput();
         }
         return done;
     }

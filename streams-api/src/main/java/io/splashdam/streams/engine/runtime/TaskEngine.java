@@ -3,13 +3,8 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
-import io.splashdam.streams.engine.commit.ChangelogExpiry;
-import io.splashdam.streams.engine.commit.CommitCycle;
-import io.splashdam.streams.engine.commit.CommitOffsets;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.InputOffsets;
-import io.splashdam.streams.engine.commit.OffsetMetadata;
-import io.splashdam.streams.engine.commit.RepartitionPurge;
 import io.splashdam.streams.engine.input.EndMarks;
 import io.splashdam.streams.engine.input.RecordDispatcher;
 import io.splashdam.streams.engine.input.RecordQueue;
@@ -19,10 +14,8 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
-import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.RestoredTask;
 import io.splashdam.streams.engine.restore.StartOffsets;
@@ -34,7 +27,6 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +34,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Runs the tasks of the sub-topologies that commit together. The engine has no thread and no clock of its own: its
@@ -60,20 +51,13 @@ public final class TaskEngine implements AutoCloseable {
     private final OutputTransaction transaction;
     private final StoreOpener stores;
     private final StartOffsets startOffsets;
-    private final RepartitionPurge repartitionPurge;
-    private final ChangelogExpiry changelogExpiry;
 
     private final TaskRegistry registry;
     private final TaskExecutor taskExecutor;
-    private final OffsetMetadata offsetMetadata;
-    private final Map<TopicPartition, Long> committing = new LinkedHashMap<>();
-    private final CommitCycle commitCycle;
-    private final CommitOffsets commitOffsets = new CommitOffsets();
-    private final InputOffsets inputOffsets = new InputOffsets();
+    private final TaskCommitter committer;
     private final StoreFlush storeFlush;
     private final GroupRestore groupRestore;
     private volatile RunningTasks running = RunningTasks.of(List.of());
-    private boolean hasCommitted;
     private boolean isOutdated;
 
     /** Creates an engine that obtains its transaction from the log client. */
@@ -110,17 +94,11 @@ public final class TaskEngine implements AutoCloseable {
                     logClient::partitionCount);
         }
         this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
-        this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
-        this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
         this.registry = new TaskRegistry(topology, taskPlan, config, logClient, transaction, stores);
         this.taskExecutor = new TaskExecutor(topology, config, logClient, registry);
-        this.offsetMetadata = new OffsetMetadata(config, logClient, registry.queues(), registry.downstreamTimes());
-        this.commitCycle = new CommitCycle(
-                transaction,
-                store -> topology.changelogTopic(config.applicationId(), store),
-                offsetMetadata::of,
-                config.metrics().meter());
         this.storeFlush = new StoreFlush(stores);
+        this.committer =
+                new TaskCommitter(topology, config, logClient, transaction, stores, registry, taskExecutor, storeFlush);
         this.groupRestore = new GroupRestore(
                 taskPlan,
                 new TaskStores(taskPlan, config, logClient, stores),
@@ -148,11 +126,10 @@ public final class TaskEngine implements AutoCloseable {
         run(groupRestore.build(group, isAssigned, taskExecutor.nowMs()));
         Map<TopicPartition, Long> committed = logClient.committedOffsets(config.applicationId());
         committed.forEach(registry::onStarted);
-        inputOffsets.onCommitted(committed);
-        boolean isReset = offsetMetadata.resume(committed.keySet());
+        boolean isReset = committer.resume(committed);
         startOffsets.checkCommitted(registry.inputs(), committed, registry.tasks());
         Map<TopicPartition, Long> start = startOffsets.of(registry.inputs(), committed, taskExecutor.nowMs());
-        commitOffsets.onStarted(start, committed, isReset ? start : startOffsets.chosenByTime(start, committed));
+        committer.offsets().onStarted(start, committed, isReset ? start : startOffsets.chosenByTime(start, committed));
         registry.downstreamTimes().start(start);
         registry.onReading(start, committed);
         taskExecutor.restoreCalls();
@@ -184,7 +161,7 @@ public final class TaskEngine implements AutoCloseable {
         while (hasNext() && registry.timeSlice().nowMs() < endMs) {
             processTimeSlice();
             finishCalls(endMs);
-            if (pressure() != CommitSchedule.Pressure.NONE) {
+            if (committer.pressure() != CommitSchedule.Pressure.NONE) {
                 commit();
             }
         }
@@ -214,7 +191,7 @@ public final class TaskEngine implements AutoCloseable {
     public void add(SubTopology part, RestoredTask restored) {
         StateStores opened = restored.stores();
         try {
-            finishCommit();
+            committer.finishCommit();
             registry.build(part, restored.id().partition(), opened, taskExecutor.nowMs());
         } finally {
             if (opened != null && !registry.has(restored.id())) {
@@ -222,11 +199,14 @@ public final class TaskEngine implements AutoCloseable {
             }
         }
         restored.committed().forEach(registry::onStarted);
-        inputOffsets.onCommitted(restored.committed());
-        boolean isReset = offsetMetadata.resume(restored.committed().keySet());
-        commitOffsets.onAdded(
-                restored.offsets(),
-                isReset ? restored.offsets() : startOffsets.chosenByTime(restored.offsets(), restored.committed()));
+        boolean isReset = committer.resume(restored.committed());
+        committer
+                .offsets()
+                .onAdded(
+                        restored.offsets(),
+                        isReset
+                                ? restored.offsets()
+                                : startOffsets.chosenByTime(restored.offsets(), restored.committed()));
         registry.onReading(restored.offsets(), restored.committed());
         storeFlush.onChanged(restored.replayed());
         runByIds();
@@ -235,12 +215,10 @@ public final class TaskEngine implements AutoCloseable {
 
     /** Closes and removes a task. It must not have uncommitted work. */
     public void remove(TaskId id) {
-        finishCommit();
+        committer.finishCommit();
         Task task = registry.task(id);
         StateStores opened = task.stores();
-        List<TopicPartition> read = registry.remove(task);
-        offsetMetadata.remove(read);
-        commitOffsets.onRemoved(read);
+        committer.onRemoved(registry.remove(task));
         runByIds();
         if (opened != null) {
             long position;
@@ -260,7 +238,7 @@ public final class TaskEngine implements AutoCloseable {
      */
     public void addInput(TopicPartition known, String topic) {
         registry.addInput(known, topic);
-        taskExecutor.setTaskOrder(commitCycle.tasks());
+        taskExecutor.setTaskOrder(committer.tasks());
     }
 
     private void runByIds() {
@@ -269,7 +247,7 @@ public final class TaskEngine implements AutoCloseable {
 
     private void run(List<Task> upstreamFirst) {
         taskExecutor.setTaskOrder(upstreamFirst);
-        commitCycle.tasks(upstreamFirst, taskExecutor::drain);
+        committer.setTasks(upstreamFirst);
         running = RunningTasks.of(upstreamFirst);
     }
 
@@ -283,22 +261,17 @@ public final class TaskEngine implements AutoCloseable {
 
     /** Returns the offsets that have been read and committed. May be called by any thread. */
     public InputOffsets inputOffsets() {
-        return inputOffsets;
+        return committer.inputOffsets();
     }
 
     /** Adds a copy of a batch to the queue of its partition. */
     public void add(SourceBatch batch) {
-        inputOffsets.onRead(batch);
-        registry.dispatcher().add(batch);
+        inputOffsets().onRead(batch);
+        dispatcher().add(batch);
     }
 
     private boolean hasQueued() {
-        return registry.dispatcher().hasQueued();
-    }
-
-    /** Returns true if records have been added and not processed, and need more than the progress of other tasks. */
-    boolean isBusy() {
-        return registry.dispatcher().isBusy();
+        return dispatcher().hasQueued();
     }
 
     /** Returns true if {@link #processTimeSlice} would process a record. */
@@ -380,16 +353,7 @@ public final class TaskEngine implements AutoCloseable {
 
     /** Commits if there is something to commit, and waits for a pending commit otherwise. */
     public void commitIfNeeded() {
-        // A watermark can change a store without any result. That is worth no commit until the store is written.
-        boolean hasChangedStores = commitCycle.tasks().stream()
-                .flatMap(task -> Stream.ofNullable(task.stores()))
-                .flatMap(opened -> opened.all().stream())
-                .anyMatch(store -> store.dirtyCount() > 0);
-        if (hasUncommitted() || hasChangedStores) {
-            commit();
-        } else {
-            finishCommit();
-        }
+        committer.commitIfNeeded();
     }
 
     /**
@@ -408,15 +372,6 @@ public final class TaskEngine implements AutoCloseable {
     /** Returns true if a source topic has been created again, so that a new engine has to continue after a commit. */
     boolean isOutdated() {
         return isOutdated;
-    }
-
-    /**
-     * Returns how long the flush of a commit may take, in milliseconds: a quarter of a transaction's timeout. Without
-     * transactions, the commit interval is allowed too.
-     */
-    long flushBudgetMs(long commitIntervalMs) {
-        long partMs = logClient.transactionTimeoutMs() / 4;
-        return config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE ? partMs : Math.max(partMs, commitIntervalMs);
     }
 
     /**
@@ -439,16 +394,6 @@ public final class TaskEngine implements AutoCloseable {
         taskExecutor.forwardAsyncResults();
     }
 
-    /** Returns true if a commit would have to wait for asynchronous calls, because it cannot store all waiting records. */
-    boolean hasBlockingCalls() {
-        return taskExecutor.deferred().blocksCommit();
-    }
-
-    /** Says why {@link #hasBlockingCalls} is true. */
-    String commitObstacle() {
-        return taskExecutor.deferred().obstacle();
-    }
-
     /** Returns true while asynchronous calls are pending. */
     public boolean hasPendingAsyncCalls() {
         return !taskExecutor.deferred().isEmpty();
@@ -459,27 +404,9 @@ public final class TaskEngine implements AutoCloseable {
         return taskExecutor.deferred().dueInMs();
     }
 
-    /** Sets the wall-clock time for reading, while {@link #punctuate} must not be called. */
-    void setReadTime(long nowMs) {
-        registry.dispatcher().setTime(nowMs);
-    }
-
-    /** Must be called before each poll; see {@link RecordDispatcher#prepareRead}. Returns the partitions to pause. */
-    Set<TopicPartition> prepareRead() {
-        return registry.dispatcher().prepareRead();
-    }
-
-    /** Returns the time in milliseconds after which {@link #prepareRead} must be called again at the latest. */
-    long readDueInMs() {
-        return registry.dispatcher().roundDueInMs();
-    }
-
-    /**
-     * Returns a test that becomes true when the tasks have learned the times that their writers have committed by now.
-     * The next {@link #punctuate} applies them.
-     */
-    BooleanSupplier checkTime() {
-        return registry.dispatcher().checkTime();
+    /** Returns the dispatcher, which also decides what the thread has to read. */
+    RecordDispatcher dispatcher() {
+        return registry.dispatcher();
     }
 
     /** See {@link Replays#check}. */
@@ -489,23 +416,7 @@ public final class TaskEngine implements AutoCloseable {
 
     /** Returns true if there is something to commit. */
     public boolean hasUncommitted() {
-        return taskExecutor.hasUncommitted() || commitOffsets.hasChosen();
-    }
-
-    /** Returns true if the log may keep outputs of records whose offsets have not been committed. */
-    boolean hasUncommittedOutputs() {
-        return taskExecutor.hasUncommitted() && transaction.writesWithoutCommit();
-    }
-
-    /** Returns whether a limit requires an early commit. */
-    CommitSchedule.Pressure pressure() {
-        if (registry.dispatcher().areStoresFull()
-                || commitCycle.tasks().stream().anyMatch(Task::isCommitRequested)) {
-            return CommitSchedule.Pressure.COMMIT;
-        }
-        boolean isFull = transaction.bufferedBytes() > config.maxCommitBytes()
-                || registry.timeSlice().cacheRoom() <= 0;
-        return isFull ? CommitSchedule.Pressure.BEGIN_COMMIT : CommitSchedule.Pressure.NONE;
+        return committer.hasUncommitted();
     }
 
     /**
@@ -514,72 +425,12 @@ public final class TaskEngine implements AutoCloseable {
      * @throws ProcessingFailure if the user's code throws an exception while changes of tables are forwarded
      */
     public void commit() {
-        finishCommit();
-        beginCommit(() -> {});
-        finishCommit();
+        committer.commit();
     }
 
-    /**
-     * Begins to commit everything that has been processed, and returns before the commit is durable. A pending commit
-     * is completed first. Records that are processed from now on belong to the next commit. If this commit fails, they
-     * are lost as well.
-     *
-     * @param onCompletion called by any thread when {@link #finishCommit} no longer has to wait
-     * @throws ProcessingFailure if the user's code throws an exception while changes of tables are forwarded
-     */
-    public void beginCommit(Runnable onCompletion) {
-        finishCommit();
-        Map<TopicPartition, Long> nextOffsets = registry.dispatcher().nextOffsets();
-        try {
-            taskExecutor.prepareCommit(() -> registry.timeSlice().flush(commitCycle::flush));
-            taskExecutor.sendBlocks();
-            registry.dispatcher().commitTimes();
-            commitOffsets.addTo(nextOffsets);
-            boolean hasRead = inputOffsets.differFromCommitted(nextOffsets);
-            registry.downstreamTimes().addOffsets(nextOffsets);
-            storeFlush.onChanged(commitCycle.begin(nextOffsets, hasRead, onCompletion));
-        } catch (OperatorFailure e) {
-            throw taskExecutor.commitFailure(e);
-        }
-        committing.putAll(nextOffsets);
-        taskExecutor.onCommitBegun();
-        if (commitCycle.isComplete() || commitCycle.isBlocking()) {
-            finishCommit();
-        }
-    }
-
-    /** Returns true from the beginning of a commit until {@link #finishCommit}. */
-    public boolean isCommitting() {
-        return commitCycle.isPending();
-    }
-
-    /** Returns true if a commit of this engine has succeeded. */
-    boolean hasCommitted() {
-        return hasCommitted;
-    }
-
-    /** Finishes a pending commit if that is possible without waiting. */
-    public void finishCommitIfComplete() {
-        if (commitCycle.isComplete()) {
-            finishCommit();
-        }
-    }
-
-    /** Waits until the pending commit is durable. Returns at once if there is none. */
-    public void finishCommit() {
-        if (commitCycle.isPending()) {
-            commitCycle.finish(taskExecutor.nowMs());
-            repartitionPurge.committed(committing, taskExecutor.nowMs());
-            changelogExpiry.committed(commitCycle.tasks(), taskExecutor.nowMs());
-            inputOffsets.onCommitted(committing);
-            committing.clear();
-            hasCommitted = true;
-        }
-    }
-
-    /** See {@link CommitCycle#awaitFinished}. */
-    boolean awaitPendingCommit(long timeoutNs) throws InterruptedException {
-        return commitCycle.awaitFinished(timeoutNs);
+    /** Returns the committer, for callers that continue to process records while a commit is pending. */
+    public TaskCommitter committer() {
+        return committer;
     }
 
     /** Returns the tasks that are running now. May be called by any thread. */
@@ -605,7 +456,7 @@ public final class TaskEngine implements AutoCloseable {
     /** Commits, and does one step of {@link StoreFlush#write}. Returns true if it was the last one. */
     boolean writeStores(long stepBytes) {
         commitIfNeeded();
-        return storeFlush.write(commitCycle.tasks(), stepBytes, taskExecutor.nowMs());
+        return storeFlush.write(committer.tasks(), stepBytes, taskExecutor.nowMs());
     }
 
     /** Returns {@link StoreFlush#unflushedChanges}. May be called by any thread. */
@@ -621,8 +472,7 @@ public final class TaskEngine implements AutoCloseable {
     /** Closes the engine. Uncommitted work is discarded. */
     @Override
     public void close() {
-        commitCycle.abandon();
-        transaction.abort();
+        committer.abort();
         try {
             registry.close();
         } finally {

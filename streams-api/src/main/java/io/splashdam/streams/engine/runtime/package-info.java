@@ -5,7 +5,7 @@
  *   StreamThread ─► PollLoop ─► TaskEngine ─ start   ─► TaskRegistry builds the tasks, after engine.restore
  *                                          ─ add     ─► the queues of engine.input
  *                                          ─ process ─► TaskExecutor ─► RecordDispatcher ─► tasks
- *                                          ─ commit  ─► engine.commit
+ *                                          ─ commit  ─► TaskCommitter ─► engine.commit
  *   GlobalStreamThread ─ poll ─► RecordSource ─► GlobalStores ◄─ read by every thread
  * </pre>
  *

@@ -32,9 +32,9 @@ class FullStoresTest {
             engine.processTimeSlice();
 
             assertThat(engine.store("s")).extracting(RawStore::dirtyCount).containsExactly(3, 3, 3);
-            assertThat(engine.pressure()).isEqualTo(CommitSchedule.Pressure.COMMIT);
+            assertThat(engine.committer().pressure()).isEqualTo(CommitSchedule.Pressure.COMMIT);
             engine.commit();
-            assertThat(engine.pressure()).isEqualTo(CommitSchedule.Pressure.NONE);
+            assertThat(engine.committer().pressure()).isEqualTo(CommitSchedule.Pressure.NONE);
         }
     }
 

@@ -129,7 +129,7 @@ class InputOrderTest implements RecordSource {
         process(engine, 1_000);
 
         assertThat(timestamps).isEmpty();
-        assertThat(engine.prepareRead()).containsExactly(new TopicPartition("a", 0));
+        assertThat(engine.dispatcher().prepareRead()).containsExactly(new TopicPartition("a", 0));
     }
 
     @Test
@@ -170,7 +170,7 @@ class InputOrderTest implements RecordSource {
 
     private Waiting waitingAt(TaskEngine engine, long nowMs) {
         process(engine, nowMs);
-        engine.prepareRead();
+        engine.dispatcher().prepareRead();
         return meter.tasks().get(0).waiting();
     }
 

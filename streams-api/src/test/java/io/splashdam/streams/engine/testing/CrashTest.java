@@ -120,9 +120,9 @@ class CrashTest {
                     engine.processTimeSlice();
                 }
                 if (random.nextInt(4) == 0) {
-                    engine.beginCommit(() -> {});
+                    engine.committer().beginCommit(() -> {});
                 }
-                engine.finishCommitIfComplete();
+                engine.committer().finishCommitIfComplete();
                 if (random.nextInt(12) == 0) {
                     engine.commit();
                 }
