@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
@@ -38,8 +39,14 @@ final class NativeLibrary {
      */
     static synchronized void load() {
         if (!isLoaded) {
-            Path directory = directory();
+            String chosen = System.getenv().getOrDefault(DIRECTORY_VARIABLE, "");
+            Path directory = Path.of(chosen.isEmpty() ? System.getProperty("java.io.tmpdir") : chosen);
             try {
+                if (chosen.isEmpty()) {
+                    directory = directoryOfUser(directory);
+                } else {
+                    createPrivately(directory);
+                }
                 extract(directory);
             } catch (IOException e) {
                 throw new StateException(
@@ -53,13 +60,26 @@ final class NativeLibrary {
         }
     }
 
-    private static Path directory() {
-        String chosen = System.getenv(DIRECTORY_VARIABLE);
-        return chosen != null && !chosen.isEmpty()
-                ? Path.of(chosen)
-                : Path.of(
-                        System.getProperty("java.io.tmpdir"),
-                        "splashdam-rocksdb-" + System.getProperty("user.name", "user"));
+    /** Creates the subdirectory of the current user. Fails if it belongs to another user. */
+    private static Path directoryOfUser(Path temporary) throws IOException {
+        UserPrincipal user = ownerOfNewFiles(temporary);
+        Path directory = temporary.resolve("splashdam-rocksdb-" + user.getName().replaceAll("[^\\w.-]", "_"));
+        createPrivately(directory);
+        UserPrincipal owner = Files.getOwner(directory);
+        if (!owner.equals(user)) {
+            throw new IOException(directory + " belongs to " + owner.getName());
+        }
+        return directory;
+    }
+
+    /** Identifies the current user. {@code user.name} is "?" for a user without an account, as in many containers. */
+    private static UserPrincipal ownerOfNewFiles(Path directory) throws IOException {
+        Path file = Files.createTempFile(Files.createDirectories(directory), "splashdam", null);
+        try {
+            return Files.getOwner(file);
+        } finally {
+            Files.delete(file);
+        }
     }
 
     /**
@@ -73,7 +93,6 @@ final class NativeLibrary {
             throw new StateException(
                     "RocksDB has no native library for this platform (" + name + "). Set default.dsl.store=in_memory");
         }
-        createPrivately(directory);
         Path library = directory.resolve(LOADED_NAME);
         long sizeBytes = resource.openConnection().getContentLengthLong();
         if (Files.isRegularFile(library) && Files.size(library) == sizeBytes) {
@@ -96,10 +115,7 @@ final class NativeLibrary {
         }
     }
 
-    /**
-     * Creates the directory so that only this user can write to it, because its files are executed. Fails if it belongs
-     * to another user.
-     */
+    /** Creates the directory so that only this user can write to it, because its files are executed. */
     private static void createPrivately(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -108,10 +124,6 @@ final class NativeLibrary {
             } else {
                 Files.createDirectories(directory);
             }
-        }
-        String owner = Files.getOwner(directory).getName();
-        if (System.getenv(DIRECTORY_VARIABLE) == null && !owner.equals(System.getProperty("user.name", owner))) {
-            throw new IOException("it belongs to " + owner);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.splashdam.app.distribution;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,12 +10,44 @@ import java.util.List;
 final class Installation {
     static final Path ROOT = Path.of(System.getProperty("installation"));
 
+    private static final int USER_ID = 54_321;
+    private static final List<String> AS_USER =
+            List.of("setpriv", "--reuid=" + USER_ID, "--regid=" + USER_ID, "--clear-groups");
+    private static final boolean CAN_CHANGE_USER = canChangeUser();
+
     private Installation() {}
 
     /** Starts {@code bin/splashdam} in {@code directory}, where the file {@code errors} gets its standard error. */
     static Process start(Path directory, String... arguments) throws IOException {
-        List<String> command =
-                new ArrayList<>(List.of(ROOT.resolve("bin/splashdam").toString()));
+        return start(directory, List.of(ROOT.resolve("bin/splashdam").toString()), arguments);
+    }
+
+    /**
+     * Starts the launcher of {@code root}. If the tests run as root, the process gets a user without an account, as in a
+     * container. This requires {@code setpriv}, and an installation and a JDK that all users can read.
+     */
+    static Process startUnprivileged(Path root, Path directory, String... arguments) throws IOException {
+        List<String> launcher = new ArrayList<>();
+        if (CAN_CHANGE_USER) {
+            Files.setAttribute(directory, "unix:uid", USER_ID);
+            launcher.addAll(AS_USER);
+        }
+        launcher.add(root.resolve("bin/splashdam").toString());
+        return start(directory, launcher, arguments);
+    }
+
+    private static boolean canChangeUser() {
+        List<String> command = new ArrayList<>(AS_USER);
+        command.addAll(List.of("test", "-r", ROOT + "/lib", "-a", "-r", System.getProperty("java.home")));
+        try {
+            return new ProcessBuilder(command).start().onExit().join().exitValue() == 0;
+        } catch (IOException notInstalled) {
+            return false;
+        }
+    }
+
+    private static Process start(Path directory, List<String> launcher, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(launcher);
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())

@@ -1,6 +1,7 @@
 package io.splashdam.app.distribution;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class InstallationIT {
     @TempDir
     private Path directory;
+
+    private Path root = Installation.ROOT;
 
     @Test
     void hasTheFilesThatKafkaUsersExpect() {
@@ -37,6 +40,18 @@ class InstallationIT {
         String out = new String(demo.getInputStream().readAllBytes(), UTF_8);
         assertThat(demo.waitFor()).as(out).isZero();
         assertThat(out).contains("different words");
+    }
+
+    @Test
+    void onlyKafkaConnectNeedsItsFolder() throws Exception {
+        root = Files.createDirectory(directory.resolve("with a space"));
+        Files.createSymbolicLink(root.resolve("lib"), Installation.ROOT.resolve("lib"));
+        Path bin = Files.createDirectory(root.resolve("bin"));
+        Files.copy(Installation.ROOT.resolve("bin/splashdam"), bin.resolve("splashdam"), COPY_ATTRIBUTES);
+
+        assertThat(start("broker", "--listen", "127.0.0.1:0", "--connect", "127.0.0.1:0").waitFor()).isEqualTo(3);
+        assertThat(directory.resolve("errors")).content().contains("Kafka Connect is not installed in " + root.toRealPath());
+        demoRunsWithoutMaven();
     }
 
     @Test
@@ -91,7 +106,7 @@ class InstallationIT {
     }
 
     private Process start(String... arguments) throws IOException {
-        return Installation.start(directory, arguments);
+        return Installation.startUnprivileged(root, directory, arguments);
     }
 
     private String lineBeginningWith(String beginning, Process process) throws IOException, InterruptedException {
