@@ -167,6 +167,12 @@
             </executions>
           </plugin>
           <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables><archive>${project.build.directory}/splashdam-${project.version}.zip</archive></systemPropertyVariables>
+            </configuration>
+          </plugin>
+          <plugin>
             <groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>${jdeb.version}</version>
             <executions><execution><id>deb</id><phase>package</phase><goals><goal>jdeb</goal></goals></execution></executions>
             <configuration>

@@ -26,6 +26,16 @@
     </fileSet>
     <fileSet><directory>${project.basedir}/../../connectors/worker/target/lib</directory><outputDirectory>connect/worker</outputDirectory></fileSet>
     <fileSet><directory>${project.basedir}/../../connectors/installer/target/lib</directory><outputDirectory>connect/installer</outputDirectory></fileSet>
+    <!-- Directories without an entry of their own would get the umask of the user who unpacks the archive. -->
+    <fileSet><directory>${project.basedir}/src</directory><outputDirectory>lib</outputDirectory><excludes><exclude>*/**</exclude></excludes></fileSet>
+    <fileSet><directory>${project.basedir}/src</directory><outputDirectory>connect</outputDirectory><excludes><exclude>*/**</exclude></excludes></fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../..</directory><outputDirectory>/</outputDirectory>
+      <includes>
+        <include>app</include><include>connectors</include><include>console</include><include>log-broker</include><include>perf</include><include>samples</include>
+        <include>schemas</include><include>schemas/registry</include><include>state-store</include><include>streams-api</include><include>tests</include>
+      </includes>
+    </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>

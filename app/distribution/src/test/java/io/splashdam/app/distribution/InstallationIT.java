@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts the installation that {@code mvn package} has made, as a user does who has unpacked the archive. */
@@ -49,9 +52,32 @@ class InstallationIT {
         Path bin = Files.createDirectory(root.resolve("bin"));
         Files.copy(Installation.ROOT.resolve("bin/splashdam"), bin.resolve("splashdam"), COPY_ATTRIBUTES);
 
-        assertThat(start("broker", "--listen", "127.0.0.1:0", "--connect", "127.0.0.1:0").waitFor()).isEqualTo(3);
-        assertThat(directory.resolve("errors")).content().contains("Kafka Connect is not installed in " + root.toRealPath());
+        assertThat(start("broker", "--listen", "127.0.0.1:0", "--connect", "127.0.0.1:0")
+                        .waitFor())
+                .isEqualTo(3);
+        assertThat(directory.resolve("errors"))
+                .content()
+                .contains("Kafka Connect is not installed in " + root.toRealPath());
         demoRunsWithoutMaven();
+    }
+
+    /** A directory without an entry would get the umask of root, who unpacks the archive for other users. */
+    @Test
+    @EnabledIfSystemProperty(
+            named = "archive",
+            matches = ".+",
+            disabledReason = "The profile dist builds the archives.")
+    void theArchiveHasAnEntryForEachDirectory() throws IOException {
+        try (ZipFile archive = new ZipFile(System.getProperty("archive"))) {
+            List<Path> entries =
+                    archive.stream().map(entry -> Path.of(entry.getName())).toList();
+
+            assertThat(entries.stream()
+                            .map(Path::getParent)
+                            .filter(Objects::nonNull)
+                            .distinct())
+                    .isSubsetOf(entries);
+        }
     }
 
     @Test
