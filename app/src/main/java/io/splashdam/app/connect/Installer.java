@@ -9,6 +9,7 @@ import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -88,6 +89,11 @@ record Installer(PrintStream progress) {
                     ExitCode.FAILED,
                     e.getMessage() + ", so nothing was installed",
                     "try again, or set another mirror in ~/.m2/settings.xml");
+        } catch (FileSystemException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "cannot write to Maven's local repository (" + FailureText.of(e) + ")",
+                    "choose another one with SPLASHDAM_JAVA_OPTS=-Dmaven.repo.local=DIR");
         } catch (FileNotFoundException e) {
             throw CommandFailure.notFound(
                     String.valueOf(e.getMessage()),

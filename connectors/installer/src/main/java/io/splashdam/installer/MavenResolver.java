@@ -9,6 +9,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -128,6 +129,9 @@ public final class MavenResolver implements PluginResolver {
             }
             if (cause.getCause() instanceof ChecksumFailureException && cause instanceof ArtifactTransferException) {
                 return new ChecksumException(String.valueOf(cause.getMessage()));
+            }
+            if (cause.getCause() instanceof FileSystemException file) {
+                return file;
             }
             if (cause instanceof ArtifactTransferException) {
                 return new IOException(cause.getMessage(), failure);

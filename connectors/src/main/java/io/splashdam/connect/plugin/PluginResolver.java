@@ -16,6 +16,7 @@ public interface PluginResolver {
      * @param excluded the ids of the artifacts to leave out, together with their dependencies
      * @param onDownload receives the name of each jar that is not in the local repository; called on any thread
      * @throws java.io.FileNotFoundException if no repository has one of the artifacts
+     * @throws java.nio.file.FileSystemException if the local repository cannot be written
      * @throws ChecksumException if the checksum of a file is wrong or missing
      */
     Map<String, Path> resolve(List<String> coordinates, Set<String> excluded, Consumer<String> onDownload)

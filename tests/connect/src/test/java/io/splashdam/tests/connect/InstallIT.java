@@ -42,6 +42,17 @@ class InstallIT extends WithPlugins {
     }
 
     @Test
+    void aHomeThatCannotBeWrittenGivesARemedyThatWorks() throws Exception {
+        // Not even root can create a directory in a file.
+        machine.environment.merge("SPLASHDAM_JAVA_OPTS", " -Duser.home=" + machine.write("home"), String::concat);
+        String install = "connectors --install org.apache.kafka:connect-file:4.3.1 --plugins new";
+        assertThat(machine.start(install).awaitExit(1)).contains("local repository", "-Dmaven.repo.local=DIR");
+
+        machine.environment.merge("SPLASHDAM_JAVA_OPTS", " -Dmaven.repo.local=repository", String::concat);
+        machine.start(install).awaitExit(0);
+    }
+
+    @Test
     void aJarWithAWrongOrMissingChecksumIsNotInstalled() throws Exception {
         Path home = machine.directory;
         machine.environment.merge("SPLASHDAM_JAVA_OPTS", " -Duser.home=" + home, String::concat);
