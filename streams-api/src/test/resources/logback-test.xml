@@ -6,5 +6,6 @@
   </appender>
   <!-- Kafka Streams logs each late record. -->
   <logger name="org.apache.kafka.streams" level="ERROR"/>
+  <logger name="io.splashdam.streams.engine" level="${engine.log.level:-WARN}"/>
   <root level="WARN"><appender-ref ref="STDERR"/></root>
 </configuration>

@@ -16,6 +16,7 @@ final class Feeder implements AutoCloseable {
     private final KafkaProducer<String, Long> producer;
     private final Thread thread;
     private volatile boolean isClosing;
+    private volatile long maxRecords = Long.MAX_VALUE;
 
     Feeder(String bootstrap, int perSecond, long seed) {
         producer = new KafkaProducer<>(
@@ -27,13 +28,20 @@ final class Feeder implements AutoCloseable {
 
     private void feed(int perSecond, Random random) {
         long nextNs = System.nanoTime();
+        long records = 0;
         while (!isClosing) {
-            for (int i = 0; i < perSecond / 100; i++) {
+            for (int i = 0; i < perSecond / 100 && records < maxRecords; i++) {
+                records++;
                 producer.send(new ProducerRecord<>("in", "k" + random.nextInt(KEYS), (long) random.nextInt(1000)));
             }
             nextNs += TimeUnit.MILLISECONDS.toNanos(10);
             LockSupport.parkNanos(nextNs - System.nanoTime());
         }
+    }
+
+    /** Pauses the input when it has this many records, until the limit is raised. */
+    void limit(long records) {
+        maxRecords = records;
     }
 
     /** Sends a unique record to a partition. */

@@ -5,12 +5,12 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.processor.StateRestoreListener;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,13 +24,18 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * beginning.
  */
 final class Instance {
+    private static final int EXIT_CODE_OF_SIGTERM = 143;
+    private static final int DESCRIBED_LINES = 15;
+
     private final Path directory;
     private final String bootstrap;
     private final int standbys;
     private final Set<String> had = ConcurrentHashMap.newKeySet();
     private final ConcurrentLinkedQueue<String> rebuilt = new ConcurrentLinkedQueue<>();
     private final List<String> said = new ArrayList<>();
+    private final Set<String> steps = ConcurrentHashMap.newKeySet();
     private Process process;
+    private boolean shouldRun;
 
     Instance(Path directory, String bootstrap, int standbys) {
         this.directory = directory;
@@ -44,12 +49,19 @@ final class Instance {
 
     void start() throws IOException {
         Files.createDirectories(directory);
+        steps.clear();
         had.clear();
         had.addAll(onDisk());
         process = new ProcessBuilder(JavaCommand.of(
-                        "-Dlogback.configurationFile=logback-test.xml", Instance.class, directory, bootstrap, standbys))
-                .redirectError(ProcessBuilder.Redirect.appendTo(new File(directory.toFile(), "instance.err")))
+                        "-Dlogback.configurationFile=logback-test.xml",
+                        "-Dengine.log.level=INFO",
+                        Instance.class,
+                        directory,
+                        bootstrap,
+                        standbys))
+                .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()))
                 .start();
+        shouldRun = true;
         Thread reader = new Thread(() -> read(process), "instance-output");
         reader.setDaemon(true);
         reader.start();
@@ -88,6 +100,7 @@ final class Instance {
         synchronized (said) {
             said.add(line);
         }
+        steps.add(line);
         String[] words = line.split(" ", 6);
         if (words[0].equals("restore")) {
             String task = (words[1].equals("counts") ? "1_" : "0_") + words[2];
@@ -105,6 +118,11 @@ final class Instance {
         return List.copyOf(rebuilt);
     }
 
+    /** Returns the number of different states and restores that the current process has reported. */
+    int steps() {
+        return steps.size();
+    }
+
     List<String> said() {
         synchronized (said) {
             return List.copyOf(said);
@@ -112,18 +130,50 @@ final class Instance {
     }
 
     void kill() throws InterruptedException {
+        shouldRun = false;
         process.destroyForcibly().waitFor();
     }
 
     /** Returns whether the process shut down cleanly. */
     boolean stop() throws InterruptedException {
+        // Before its first state, a process may not have its shutdown hook yet.
+        boolean isStarting = steps.isEmpty();
+        shouldRun = false;
         process.destroy();
-        return process.waitFor() == 0;
+        return process.waitFor() == 0 || (isStarting && process.exitValue() == EXIT_CODE_OF_SIGTERM);
     }
 
     /** Returns whether the process was running and then exited because of its own failure. */
     boolean hasFailed() {
-        return process != null && !process.isAlive() && process.exitValue() == 3;
+        return shouldRun && !process.isAlive();
+    }
+
+    /** Returns the state of the process and the end of its log. The stacks of its threads are written to a file. */
+    String describe() throws IOException, InterruptedException {
+        if (!shouldRun) {
+            return directory + " is down";
+        }
+        String state;
+        if (process.isAlive()) {
+            state = "has used "
+                    + process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis() + " ms of CPU";
+            new ProcessBuilder(JavaCommand.of("-m", "jdk.jcmd/sun.tools.jcmd.JCmd", process.pid(), "Thread.print"))
+                    .redirectErrorStream(true)
+                    .redirectOutput(directory.resolve("threads").toFile())
+                    .start()
+                    .waitFor();
+        } else {
+            state = "has exited with " + process.exitValue();
+        }
+        return String.join("\n", directory + " " + state, end(said()), end(Files.readAllLines(log())));
+    }
+
+    private static String end(List<String> lines) {
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - DESCRIBED_LINES), lines.size()));
+    }
+
+    private Path log() {
+        return directory.resolve("instance.err");
     }
 
     public static void main(String[] args) throws Exception {

@@ -2,7 +2,6 @@ package io.splashdam.streams.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
-import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.KafkaProcess;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -29,10 +29,13 @@ class KilledGroupIT {
     private static final int RATE = Integer.getInteger("group.rate", 1000);
     private static final long SEED = Long.getLong("group.seed", System.nanoTime());
 
+    /** On a machine that cannot keep up with the rate, an unlimited backlog would make each round longer than the last. */
+    private static final int MAX_BACKLOG = 20 * RATE;
+
     /** The number of instances at the end of each round. */
     private static final int[] SIZES = {1, 4, 2};
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path temp;
 
     private final List<Instance> instances = new ArrayList<>();
@@ -81,12 +84,19 @@ class KilledGroupIT {
                 for (int round = 0; round < rounds; round++) {
                     String what = round(sizes[round % sizes.length], round > 0);
                     long fromNs = System.nanoTime();
-                    awaitProbes(feeder, outcome, run + ", round " + round + ": " + what);
+                    Duration pause = awaitProbes(feeder, outcome, run + ", round " + round + ": " + what);
                     handOversMs.add((System.nanoTime() - fromNs) / 1_000_000);
-                    System.out.printf("  %s round %d: %s: %,d ms%n", where, round, what, handOversMs.get(round));
+                    System.out.printf(
+                            "  %s round %d: %s: %,d ms, at most %,d ms without progress, backlog %,d%n",
+                            where,
+                            round,
+                            what,
+                            handOversMs.get(round),
+                            pause.toMillis(),
+                            outcome.count("in") - outcome.completed());
                 }
             }
-            awaitAll(outcome, run);
+            new Progress(run, outcome, instances).awaitAll();
             outcome.check(run);
             assertThat(instances.stream().flatMap(each -> each.rebuilt().stream()))
                     .as("%s: stores built anew that were there", run)
@@ -150,38 +160,18 @@ class KilledGroupIT {
 
     /**
      * Sends a unique record through every partition to verify that all tasks of the first sub-topology work. A unique
-     * group key checks the second sub-topology.
+     * group key checks the second sub-topology. Returns the longest time without progress.
      */
-    private void awaitProbes(Feeder feeder, Outcome outcome, String run) {
+    private Duration awaitProbes(Feeder feeder, Outcome outcome, String run) throws Exception {
         List<String> keys = new ArrayList<>();
         probes++;
         for (int partition = 0; partition < Shared.PARTITIONS; partition++) {
             keys.add("probe-" + probes + "-" + partition);
             feeder.send(partition, keys.get(partition), random.nextInt(1000));
         }
-        await(run)
-                .atMost(Duration.ofSeconds(90))
-                .pollInterval(Duration.ofMillis(1))
-                .until(() -> {
-                    outcome.look(Duration.ofMillis(50));
-                    assertThat(instances.stream().filter(Instance::hasFailed))
-                            .as("%s: instances that failed", run)
-                            .isEmpty();
-                    return outcome.hasFolded(keys);
-                });
-    }
-
-    static void awaitAll(Outcome outcome, String run) {
-        await(run)
-                .atMost(Duration.ofSeconds(120))
-                .pollInterval(Duration.ofMillis(1))
-                .until(() -> {
-                    outcome.look(Duration.ofMillis(100));
-                    return outcome.hasSeenInput()
-                            && List.of("folded", "windowed", "counted").stream()
-                                    .allMatch(topic -> outcome.count(topic) >= outcome.count("in"));
-                });
-        // This would reveal surplus records.
-        outcome.look(Duration.ofMillis(500));
+        return new Progress(run, outcome, instances).await(() -> {
+            feeder.limit(outcome.completed() + MAX_BACKLOG);
+            return outcome.hasFolded(keys);
+        });
     }
 }

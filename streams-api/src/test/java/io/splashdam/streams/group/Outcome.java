@@ -36,16 +36,20 @@ final class Outcome implements AutoCloseable {
         Shared.TOPICS.forEach(topic -> byTopic.put(topic, new HashMap<>()));
     }
 
-    void look(Duration atMost) {
+    /** Reads further records, and returns their oldest timestamp, or {@link Long#MAX_VALUE} if there are none. */
+    long look(Duration atMost) {
+        long oldestMs = Long.MAX_VALUE;
         for (ConsumerRecord<String, Long> record : consumer.poll(atMost)) {
             byTopic.get(record.topic())
                     .computeIfAbsent(record.key(), any -> new ArrayList<>())
                     .add(record.value());
+            oldestMs = Math.min(oldestMs, record.timestamp());
             counts.merge(record.topic(), 1L, Long::sum);
             if (record.topic().equals("in")) {
                 windowed.merge(Shared.windowed(record.key(), record.timestamp()), 1L, Long::sum);
             }
         }
+        return oldestMs;
     }
 
     /** Returns whether the output of all input records has been seen. */
@@ -55,6 +59,11 @@ final class Outcome implements AutoCloseable {
                 .toList();
         return consumer.endOffsets(in).entrySet().stream()
                 .allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
+    }
+
+    /** Returns the number of input records whose results have arrived in all outputs. */
+    long completed() {
+        return Shared.TOPICS.stream().mapToLong(this::count).min().orElseThrow();
     }
 
     long count(String topic) {
@@ -94,6 +103,11 @@ final class Outcome implements AutoCloseable {
         sizes.forEach((key, size) ->
                 all.put(key, LongStream.rangeClosed(1, size).boxed().toList()));
         return all;
+    }
+
+    @Override
+    public String toString() {
+        return "committed records " + counts;
     }
 
     @Override

@@ -45,7 +45,7 @@ class StandbyIT {
                     await().atMost(Duration.ofSeconds(90))
                             .until(() -> after(second, saidBefore, "state").contains("state RUNNING"));
                 }
-                KilledGroupIT.awaitAll(outcome, "standby");
+                new Progress("standby", outcome, List.of(first, second)).awaitAll();
                 outcome.check("standby");
                 List<String> replayed = after(second, saidBefore, "restore");
                 assertThat(replayed).as("at most tails").allMatch(line -> line.split(" ", 6)[5].isEmpty());
