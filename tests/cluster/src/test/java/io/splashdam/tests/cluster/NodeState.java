@@ -26,6 +26,17 @@ final class NodeState {
         });
     }
 
+    /** Waits until the node has flushed a store. If the nodes share the tasks, no node has all stores. */
+    static void awaitAnyStored(NodeProcess node) {
+        Path directory = node.data().resolve("streams").resolve(SumPrograms.EMBEDDED);
+        Eventually.holds(
+                directory + " has a store",
+                () -> assertThat(List.of(0, 1, 2))
+                        .anySatisfy(partition -> assertThat(directory.resolve("1_" + partition + ".position"))
+                                .content()
+                                .isNotIn("", "0")));
+    }
+
     /** Returns the log lines about stores that were rebuilt from their whole changelogs. */
     static List<String> rebuilds(List<NodeProcess> nodes) throws IOException {
         List<String> lines = new ArrayList<>();

@@ -46,7 +46,12 @@ final class SumPrograms {
 
     /** Returns the command of a node with the embedded pipeline. An empty quorum makes it a single node. */
     static List<String> nodeCommand(NodeProcess node, String quorum, String join, Path input) {
-        return command(InNode.class, node.data(), node.id(), node.address(), quorum, input, join);
+        // The clients cover shared tasks, and the nodes cover the election of a single active instance.
+        return nodeCommand(node, quorum, join, input, "local");
+    }
+
+    static List<String> nodeCommand(NodeProcess node, String quorum, String join, Path input, String exchange) {
+        return command(InNode.class, node.data(), node.id(), node.address(), quorum, input, join, exchange);
     }
 
     static void addUp(KStream<String, String> lines, String output) {
@@ -99,8 +104,7 @@ final class SumPrograms {
                     EMBEDDED);
             Pipeline pipeline = new Pipeline(
                     builder.build(),
-                    // The clients cover shared tasks, and this one the election.
-                    config(EMBEDDED, data.resolve("streams")).with("exchange", "local"),
+                    config(EMBEDDED, data.resolve("streams")).with("exchange", args[6]),
                     Embedded.on(splashdam, ProcessCluster.CLIENT_TIMES));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 pipeline.close();
