@@ -1,15 +1,19 @@
 package io.splashdam.app.distribution;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts the installation that {@code mvn package} has made, as a user does who has unpacked the archive. */
@@ -17,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 class InstallationIT {
     @TempDir
     private Path directory;
+
+    private Path root = Installation.ROOT;
 
     @Test
     void hasTheFilesThatKafkaUsersExpect() {
@@ -37,6 +43,41 @@ class InstallationIT {
         String out = new String(demo.getInputStream().readAllBytes(), UTF_8);
         assertThat(demo.waitFor()).as(out).isZero();
         assertThat(out).contains("different words");
+    }
+
+    @Test
+    void onlyKafkaConnectNeedsItsFolder() throws Exception {
+        root = Files.createDirectory(directory.resolve("with a space"));
+        Files.createSymbolicLink(root.resolve("lib"), Installation.ROOT.resolve("lib"));
+        Path bin = Files.createDirectory(root.resolve("bin"));
+        Files.copy(Installation.ROOT.resolve("bin/splashdam"), bin.resolve("splashdam"), COPY_ATTRIBUTES);
+
+        assertThat(start("broker", "--listen", "127.0.0.1:0", "--connect", "127.0.0.1:0")
+                        .waitFor())
+                .isEqualTo(3);
+        assertThat(directory.resolve("errors"))
+                .content()
+                .contains("Kafka Connect is not installed in " + root.toRealPath());
+        demoRunsWithoutMaven();
+    }
+
+    /** A directory without an entry would get the umask of root, who unpacks the archive for other users. */
+    @Test
+    @EnabledIfSystemProperty(
+            named = "archive",
+            matches = ".+",
+            disabledReason = "The profile dist builds the archives.")
+    void theArchiveHasAnEntryForEachDirectory() throws IOException {
+        try (ZipFile archive = new ZipFile(System.getProperty("archive"))) {
+            List<Path> entries =
+                    archive.stream().map(entry -> Path.of(entry.getName())).toList();
+
+            assertThat(entries.stream()
+                            .map(Path::getParent)
+                            .filter(Objects::nonNull)
+                            .distinct())
+                    .isSubsetOf(entries);
+        }
     }
 
     @Test
@@ -91,7 +132,7 @@ class InstallationIT {
     }
 
     private Process start(String... arguments) throws IOException {
-        return Installation.start(directory, arguments);
+        return Installation.startUnprivileged(root, directory, arguments);
     }
 
     private String lineBeginningWith(String beginning, Process process) throws IOException, InterruptedException {
