@@ -1,0 +1,204 @@
+package io.splashdam.tests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.app.Main;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Writes and checks the directory of a killed pipeline: its file, data directory, state directory, input and output.
+ *
+ * <pre>
+ *   input.csv ─► lines ─► Windows ─► numbers ─► Calls
+ *                            └───────► results ◄──┘ ─► out/
+ * </pre>
+ */
+final class ReleasedPipeline {
+    static final String ARCHIVE = "pipeline.zip";
+    static final int HALTED = 137;
+
+    /** This number arrives after its window has closed. It is the first input after the upgrade. */
+    static final int LATE = 0;
+
+    /** The first run ends here, and flushes its stores. */
+    private static final int FLUSHED = 58;
+
+    /** The second run commits up to here. It halts at the next number, which is then unread in the repartition topic. */
+    private static final int COMMITTED = 63;
+
+    private static final int LAST = 110;
+
+    /** Nothing expires, however old the data is. */
+    private static final String FILE = """
+            application.id=released
+            embedded=data
+            state.dir=state
+            schemas=127.0.0.1:0
+            console=off
+            broker.log.retention.ms=-1
+            broker.offsets.retention.minutes=2147483647
+            broker.log.cleaner.enable=false
+            broker.journal.bytes=4194304
+            topic.delete.retention.ms=9000000000000
+            late.records.max.percent=100
+
+            source.in.type=file
+            source.in.path=input.csv
+            source.in.format=csv
+            source.in.key=key
+            source.in.topic=lines
+            topic.lines.partitions=2
+
+            app.windows.class=io.splashdam.tests.cluster.ReleasedTopologies$Windows
+            app.windows.exchange=packed
+            app.calls.class=io.splashdam.tests.cluster.ReleasedTopologies$Calls
+
+            sink.out.type=file
+            sink.out.topics=results
+            sink.out.directory=out
+            sink.out.roll.ms=3600000
+            """;
+
+    private ReleasedPipeline() {}
+
+    static Path write(Path directory, UnaryOperator<List<String>> launcher) throws Exception {
+        Files.writeString(directory.resolve("pipeline.properties"), FILE);
+        Files.writeString(directory.resolve("input.csv"), "key,number\n");
+        append(directory, IntStream.rangeClosed(1, FLUSHED));
+        Process first = start(directory, launcher, "--set=custom.outage=true");
+        try {
+            awaitResults(directory, first, FLUSHED);
+            first.destroy();
+            assertThat(exitCode(first)).isZero();
+        } finally {
+            first.destroyForcibly();
+        }
+
+        append(directory, IntStream.rangeClosed(FLUSHED + 1, COMMITTED));
+        Process second =
+                start(directory, launcher, "--set=custom.outage=true", "--set=custom.halt.at=" + (COMMITTED + 1));
+        try {
+            awaitResults(directory, second, COMMITTED);
+            append(directory, IntStream.rangeClosed(COMMITTED + 1, COMMITTED + 5));
+            assertThat(exitCode(second)).isEqualTo(HALTED);
+        } finally {
+            second.destroyForcibly();
+        }
+        return directory;
+    }
+
+    /** Runs the pipeline with further input to its end, checks the results of all runs, and returns the log. */
+    static String verify(Path directory) throws Exception {
+        append(directory, IntStream.concat(IntStream.of(LATE), IntStream.rangeClosed(COMMITTED + 6, LAST)));
+
+        int exitCode = exitCode(start(directory, UnaryOperator.identity(), "--exit-at-end"));
+
+        String log = Files.readString(directory.resolve("run.log"));
+        assertThat(exitCode).as(log).isZero();
+        assertThat(results(directory)).containsExactlyInAnyOrderElementsOf(expectedResults());
+        return log;
+    }
+
+    /** Calculates the results of {@link ReleasedTopologies} with plain loops. */
+    private static List<String> expectedResults() {
+        List<String> lines = new ArrayList<>();
+        Map<String, List<Integer>> windows = new HashMap<>();
+        Map<String, List<Integer>> sessions = new HashMap<>();
+        for (int number = 1; number <= LAST; number++) {
+            String key = ReleasedTopologies.keyOf(number);
+            long timeMs = ReleasedTopologies.timeMs(number);
+            windows.computeIfAbsent(key + timeMs / 10_000, any -> new ArrayList<>())
+                    .add(number);
+            // The pause before each multiple of 25 ends the sessions, and lets the totals expire.
+            List<Integer> session = sessions.computeIfAbsent(key + number / 25, any -> new ArrayList<>());
+            session.add(number);
+            lines.add("total " + key + " " + sum(session));
+            int earlier = number;
+            while (earlier > 0 && ReleasedTopologies.timeMs(earlier) > timeMs - 20_000) {
+                earlier -= 3;
+            }
+            lines.add("version " + number + " " + Math.max(0, earlier));
+            if (number % 2 == 1) {
+                lines.add("pair " + number + " " + partnerOf(number));
+            }
+            lines.add("charged " + key + " " + number);
+            lines.add("called " + key + " " + number);
+        }
+        for (List<Integer> window : windows.values()) {
+            lines.add("window " + ReleasedTopologies.timeMs(window.get(0)) / 10_000 * 10_000 + " " + window);
+        }
+        for (List<Integer> session : sessions.values()) {
+            lines.add("session " + ReleasedTopologies.timeMs(session.get(0)) + " " + sum(session));
+        }
+        return lines;
+    }
+
+    private static Integer partnerOf(int number) {
+        return Stream.of(number - 3, number + 3)
+                .filter(other -> other >= 1 && other <= LAST && other % 8 == 0 && other / 25 == number / 25)
+                .findAny()
+                .orElse(null);
+    }
+
+    private static int sum(List<Integer> numbers) {
+        return numbers.stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /** Waits until both applications have processed the last three numbers, of which each has another key. */
+    private static void awaitResults(Path directory, Process process, int last) {
+        Eventually.holds("the sink has the results up to " + last, () -> {
+            if (!process.isAlive()) {
+                throw new IllegalStateException("Expected the pipeline to run, but it has exited; see " + directory);
+            }
+            List<String> results = results(directory);
+            for (int number = last - 2; number <= last; number++) {
+                assertThat(results).contains("called " + ReleasedTopologies.keyOf(number) + " " + number);
+            }
+        });
+    }
+
+    private static List<String> results(Path directory) throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (var files = Files.newDirectoryStream(directory.resolve("out"), "results-*")) {
+            for (Path file : files) {
+                lines.addAll(Files.readAllLines(file));
+            }
+        }
+        return lines;
+    }
+
+    private static void append(Path directory, IntStream numbers) throws IOException {
+        List<String> lines =
+                numbers.mapToObj(number -> "in" + number % 5 + "," + number).toList();
+        Files.write(directory.resolve("input.csv"), lines, StandardOpenOption.APPEND);
+    }
+
+    /** The process runs in the directory, so that the pipeline file needs no absolute paths. */
+    private static Process start(Path directory, UnaryOperator<List<String>> launcher, String... options)
+            throws IOException {
+        List<String> command = SumPrograms.command(Main.class, "run", "pipeline.properties");
+        command.addAll(List.of(options));
+        return new ProcessBuilder(launcher.apply(command))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("run.log").toFile()))
+                .start();
+    }
+
+    private static int exitCode(Process process) throws InterruptedException {
+        process.waitFor(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        return process.destroyForcibly().waitFor();
+    }
+}
