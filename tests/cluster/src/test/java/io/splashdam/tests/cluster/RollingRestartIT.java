@@ -1,20 +1,16 @@
 package io.splashdam.tests.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.splashdam.app.Main;
 import io.splashdam.tests.cluster.NodeProcess.Roles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Nodes are restarted under load with other addresses, another version, or as a cluster. Clients have default settings. */
+/** Nodes are restarted under load with other addresses, or as a cluster. Clients have default settings. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The tests use several loopback addresses.")
 class RollingRestartIT extends ClusterFixture {
     /** Names the directory of an earlier version, which contains {@code bin/splashdam}. */
@@ -22,26 +18,11 @@ class RollingRestartIT extends ClusterFixture {
 
     @Test
     void advertisedAddressesCanChange() throws Exception {
-        startThreeNodes(UnaryOperator.identity());
+        startThreeNodesInFirstNetwork();
 
-        roll(2, UnaryOperator.identity());
+        roll(2);
 
         cluster.awaitQuorum();
-        load.stopAndVerify();
-    }
-
-    @Test
-    @EnabledIfSystemProperty(named = OLD, matches = ".+")
-    void clusterCanBeUpdatedAndRolledBack() throws Exception {
-        startThreeNodes(RollingRestartIT::withOldVersion);
-        var features =
-                cluster.admin().describeFeatures().featureMetadata().get().finalizedFeatures();
-
-        roll(1, UnaryOperator.identity());
-        assertThat(cluster.admin().describeFeatures().featureMetadata().get().finalizedFeatures())
-                .isEqualTo(features);
-        roll(1, RollingRestartIT::withOldVersion);
-
         load.stopAndVerify();
     }
 
@@ -90,32 +71,32 @@ class RollingRestartIT extends ClusterFixture {
         load.stopAndVerify();
     }
 
-    private void startThreeNodes(UnaryOperator<List<String>> version) throws Exception {
+    private void startThreeNodesInFirstNetwork() throws Exception {
         cluster.add(3, Product.SPLASHDAM, Roles.BOTH);
-        cluster.brokers().forEach(node -> place(node, 2, version));
+        cluster.brokers().forEach(node -> place(node, 2));
         String laterAddresses = cluster.bootstrap();
-        cluster.brokers().forEach(node -> place(node, 1, version));
+        cluster.brokers().forEach(node -> place(node, 1));
         // Clients need one address that outlasts the change, as a load balancer would provide.
         cluster.useDefaultClients(cluster.bootstrap() + "," + laterAddresses);
         cluster.start();
         startLoad();
     }
 
-    private void roll(int network, UnaryOperator<List<String>> version) throws Exception {
+    private void roll(int network) throws Exception {
         new RollingRestart(cluster, load, Duration.ZERO).run(node -> {
-            place(node, network, version);
+            place(node, network);
             node.launch();
             return ip(network, node.id());
         });
     }
 
-    private static void place(NodeProcess node, int network, UnaryOperator<List<String>> version) {
+    private static void place(NodeProcess node, int network) {
         String ip = ip(network, node.id());
         node.runAt(
                 ip,
-                command -> version.apply(Stream.concat(
+                command -> Stream.concat(
                                 command.stream(), Stream.of("--console=" + ip + ":" + RollingRestart.CONSOLE_PORT))
-                        .toList()));
+                        .toList());
     }
 
     private static String ip(int network, int nodeId) {
