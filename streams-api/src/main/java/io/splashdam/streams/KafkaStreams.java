@@ -592,7 +592,7 @@ public class KafkaStreams implements AutoCloseable {
      * restored. If instances share the tasks, {@code get} throws it for a key of another instance, and ranges contain
      * only the keys of this one.
      *
-     * @throws IllegalArgumentException if there is no such store
+     * @throws IllegalArgumentException if there is no such store, or it is of another kind
      */
     public <K, V> ReadOnlyKeyValueStore<K, V> store(String name) {
         return queries.store(name);

@@ -130,6 +130,9 @@ class GlobalTableAppIT {
                 app.start();
                 assertThat(app.await(State.RUNNING, Duration.ofSeconds(20))).isTrue();
                 assertThat(app.<String, String>store("kept").get("a")).isEqualTo("b");
+                assertThatThrownBy(() -> app.windowStore("kept"))
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContaining("to have the kind WINDOW");
             }
         }
     }

@@ -2,6 +2,8 @@ package io.splashdam.streams.engine.query;
 
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.state.RawStore;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.AppThreads;
 import io.splashdam.streams.engine.app.Lifecycle;
@@ -10,6 +12,10 @@ import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.stores.ProvidedKeyValues;
+import io.splashdam.streams.engine.stores.ProvidedSessions;
+import io.splashdam.streams.engine.stores.ProvidedStores;
+import io.splashdam.streams.engine.stores.ProvidedWindows;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -31,25 +37,28 @@ public final class AppQueries {
     }
 
     /** Implements {@link KafkaStreams#store(String)}. */
-    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
     public <K, V> ReadOnlyKeyValueStore<K, V> store(String name) {
-        AskedStore asked = asked(name);
-        return new QueryableStore<>(asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value());
+        return new ProvidedKeyValues<>(partitions(name, StoreShape.Kind.KEY_VALUE));
     }
 
     /** Returns a read-only view of a window store, like {@link #store}. */
-    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
     public <K, V> ReadOnlyWindowStore<K, V> windowStore(String name) {
-        AskedStore asked = asked(name);
-        return WindowedQueries.windows(
-                asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value(), asked.windowSizeMs());
+        return new ProvidedWindows<>(partitions(name, StoreShape.Kind.WINDOW));
     }
 
     /** Returns a read-only view of a session store, like {@link #store}. */
-    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
     public <K, V> ReadOnlySessionStore<K, V> sessionStore(String name) {
-        AskedStore asked = asked(name);
-        return WindowedQueries.sessions(asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value());
+        return new ProvidedSessions<>(partitions(name, StoreShape.Kind.SESSION));
+    }
+
+    private ProvidedStores partitions(String name, StoreShape.Kind kind) {
+        AskedStore store = asked(name);
+        StoreSpec spec = topology.storeSpec(name).orElseThrow();
+        if (spec.shape().kind() != kind) {
+            throw new IllegalArgumentException("Expected store " + name + " to have the kind " + kind + ", but it has "
+                    + spec.shape().kind());
+        }
+        return store.partitions(spec);
     }
 
     /** Returns a store of any kind with its codecs, like {@link #store}. */

@@ -1,6 +1,20 @@
 package io.splashdam.streams.engine.query;
 
+import io.splashdam.state.RawStore;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.SerdeMismatch;
+import io.splashdam.streams.engine.stores.ProvidedStores;
+import io.splashdam.streams.engine.stores.SharedStore;
+import io.splashdam.streams.engine.stores.StoreAccess;
+import io.splashdam.streams.engine.stores.StoreViews;
+import io.splashdam.streams.engine.stores.ValueForm;
+import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.streams.processor.StateStore;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.IsolationLevel;
 
 /**
  * A store of a running application, whatever it keeps, with what is needed to read its bytes; {@link io.splashdam.state.StorePage} reads
@@ -8,4 +22,33 @@ import io.splashdam.streams.engine.serde.Codec;
  *
  * @param windowSizeMs of a store of windows; else 0
  */
-public record AskedStore(String name, StoreOwner owner, Codec<?> key, Codec<?> value, long windowSizeMs) {}
+public record AskedStore(String name, StoreOwner owner, Codec<?> key, Codec<?> value, long windowSizeMs) {
+    /** Returns the partitions of this instance. A key is looked up only in the partition of the default partitioner. */
+    ProvidedStores partitions(StoreSpec spec) {
+        return new ProvidedStores(
+                () -> IntStream.range(0, owner.partitions())
+                        .filter(owner::has)
+                        .mapToObj(partition -> view(spec, partition))
+                        .toList(),
+                wanted -> List.of(view(spec, partitionOf(wanted))),
+                ValueForm.PLAIN,
+                IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    // The caller names the types that the topology gave the store.
+    @SuppressWarnings("unchecked")
+    private int partitionOf(Object wanted) {
+        byte[] bytes = SerdeMismatch.bytes((Codec<Object>) key, wanted);
+        return PartitionHash.partition(bytes, 0, bytes.length, owner.partitions());
+    }
+
+    private StateStore view(StoreSpec spec, int partition) {
+        SharedStore shared = new SharedStore() {
+            @Override
+            public <R> R read(Function<RawStore, R> query) {
+                return owner.ask(partition, query);
+            }
+        };
+        return StoreViews.of(StoreAccess.ofShared(spec, shared, key, value, windowSizeMs), ValueForm.PLAIN);
+    }
+}

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
+import java.util.Arrays;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
@@ -53,5 +54,12 @@ public final class SerdeMismatch extends RuntimeException {
         } catch (ClassCastException e) {
             throw object == null ? e : new SerdeMismatch(codec, object, e);
         }
+    }
+
+    /** Returns the bytes of an object, which are written as by {@code write}. */
+    public static <T> byte[] bytes(Codec<T> codec, T object) {
+        ByteSink sink = new ByteSink(64);
+        write(codec, object, sink);
+        return Arrays.copyOf(sink.array(), sink.size());
     }
 }

@@ -7,7 +7,7 @@ import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads all partitions of a key-value store that a provider finds. Thread-safe if they are. */
-record ProvidedKeyValues<K, V>(ProvidedStores stores) implements ReadOnlyKeyValueStore<K, V> {
+public record ProvidedKeyValues<K, V>(ProvidedStores stores) implements ReadOnlyKeyValueStore<K, V> {
     @Override
     public @Nullable V get(K key) {
         return stores.first(key, (ReadOnlyKeyValueStore<K, V> store) -> store.get(key));

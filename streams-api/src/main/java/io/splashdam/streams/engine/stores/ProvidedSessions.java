@@ -7,7 +7,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /** Reads all partitions of a session store that a provider finds. Thread-safe if they are. */
-record ProvidedSessions<K, V>(ProvidedStores stores) implements ReadOnlySessionStore<K, V> {
+public record ProvidedSessions<K, V>(ProvidedStores stores) implements ReadOnlySessionStore<K, V> {
     @Override
     public @Nullable V fetchSession(K key, long startMs, long endMs) {
         return stores.first(key, (ReadOnlySessionStore<K, V> store) -> store.fetchSession(key, startMs, endMs));

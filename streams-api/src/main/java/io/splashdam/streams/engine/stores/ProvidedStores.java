@@ -30,19 +30,26 @@ import org.jspecify.annotations.Nullable;
  * finds. Thread-safe.
  *
  * @param partitions returns the current partitions
+ * @param ofKey returns the partitions in which a key is looked up, in this order
  * @param form the form in which values are returned, if the store keeps more
  */
 // The application names the types of its store.
 @SuppressWarnings("unchecked")
-record ProvidedStores(Supplier<List<?>> partitions, ValueForm form, IsolationLevel level) {
+public record ProvidedStores(
+        Supplier<List<?>> partitions, Function<Object, List<?>> ofKey, ValueForm form, IsolationLevel level) {
+    /** Creates an instance that looks for a key in all partitions. */
+    ProvidedStores(Supplier<List<?>> partitions, ValueForm form, IsolationLevel level) {
+        this(partitions, key -> likeliestFirst(partitions.get(), key), form, level);
+    }
+
     /** Returns a copy with another isolation level. */
     ProvidedStores readOnly(IsolationLevel chosen) {
-        return new ProvidedStores(partitions, form, Objects.requireNonNull(chosen, "isolationLevel cannot be null"));
+        return new ProvidedStores(partitions, ofKey, form, Objects.requireNonNull(chosen, "isolationLevel cannot be null"));
     }
 
     /** Returns the first result for a key that is not null. */
     <S, V> @Nullable V first(Object key, Function<S, @Nullable V> query) {
-        for (Object store : likeliestFirst(key)) {
+        for (Object store : partitionsOf(key)) {
             V found = value(store, query.apply(isolated(store)));
             if (found != null) {
                 return found;
@@ -53,7 +60,7 @@ record ProvidedStores(Supplier<List<?>> partitions, ValueForm form, IsolationLev
 
     /** Returns the entries of the first partition that has some for a key. */
     <S, K, V> KeyValueIterator<K, V> entries(Object key, Function<S, KeyValueIterator<K, V>> query) {
-        for (Object store : likeliestFirst(key)) {
+        for (Object store : partitionsOf(key)) {
             KeyValueIterator<K, V> found = new Chain<>(List.of(store).iterator(), query);
             if (found.hasNext()) {
                 return found;
@@ -68,10 +75,13 @@ record ProvidedStores(Supplier<List<?>> partitions, ValueForm form, IsolationLev
         return new Chain<>(partitions.get().iterator(), query);
     }
 
+    private List<?> partitionsOf(Object key) {
+        return ofKey.apply(Objects.requireNonNull(key, "key cannot be null"));
+    }
+
     /** Sorts the partitions, because each one that is asked in vain costs a request to its thread. */
-    private List<?> likeliestFirst(Object key) {
-        Objects.requireNonNull(key, "key cannot be null");
-        List<?> all = new ArrayList<>(partitions.get());
+    private static List<?> likeliestFirst(List<?> partitions, Object key) {
+        List<?> all = new ArrayList<>(partitions);
         if (all.size() > 1 && all.get(0) instanceof TaskStore first) {
             byte[] bytes = first.access().keyBytes(key);
             all.sort(Comparator.comparing(store -> !(store instanceof TaskStore view

@@ -10,7 +10,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /** Reads all partitions of a window store that a provider finds. Thread-safe if they are. */
-record ProvidedWindows<K, V>(ProvidedStores stores) implements ReadOnlyWindowStore<K, V> {
+public record ProvidedWindows<K, V>(ProvidedStores stores) implements ReadOnlyWindowStore<K, V> {
     @Override
     public @Nullable V fetch(K key, long timeMs) {
         return stores.first(key, (ReadOnlyWindowStore<K, V> store) -> store.fetch(key, timeMs));

@@ -88,9 +88,7 @@ public record StoreAccess(
 
     /** Returns a serialized key for a query. */
     byte[] keyBytes(Object key) {
-        ByteSink sink = new ByteSink(64);
-        SerdeMismatch.write(keys, key, sink);
-        return Arrays.copyOf(sink.array(), sink.size());
+        return SerdeMismatch.bytes(keys, key);
     }
 
     /**
