@@ -122,15 +122,15 @@ abstract class BytesStore implements StateStore {
         opened.commit(Map.of(name(), writes));
     }
 
-    /** Returns the access to this store that the iterators of windows and sessions need. */
-    final WindowEntries<Bytes, byte[]> windowEntries(long windowSizeMs) {
-        WindowEntries.Asked locked = new WindowEntries.Asked() {
+    /** Returns an access that reads this store while it holds the lock. */
+    final StoreAccess access() {
+        SharedStore locked = new SharedStore() {
             @Override
-            public <R> R ask(int part, Function<RawStore, R> query) {
-                return read(query);
+            public <R> R read(Function<RawStore, R> query) {
+                return BytesStore.this.read(query);
             }
         };
-        return new WindowEntries<>(1, locked, KEYS, VALUES, windowSizeMs);
+        return StoreAccess.ofShared(spec, locked, KEYS, VALUES, windowSizeMs());
     }
 
     @Override
@@ -147,14 +147,7 @@ abstract class BytesStore implements StateStore {
     /** Runs Kafka's queries, with serialized keys and values. */
     @Override
     public <R> QueryResult<R> query(Query<R> query, PositionBound positionBound, QueryConfig config) {
-        SharedStore locked = new SharedStore() {
-            @Override
-            public <T> T read(Function<RawStore, T> reader) {
-                return BytesStore.this.read(reader);
-            }
-        };
-        return StoreViews.of(StoreAccess.ofShared(spec, locked, KEYS, VALUES, windowSizeMs()), ValueForm.PLAIN)
-                .query(query, positionBound, config);
+        return StoreViews.of(access(), ValueForm.PLAIN).query(query, positionBound, config);
     }
 
     /** Returns the size of the windows of a window store. */

@@ -39,7 +39,7 @@ class KeyValueBytesStore extends BytesStore implements KeyValueBytes {
 
     @Override
     public KeyValueIterator<Bytes, byte[]> entries(KeyRange keys) {
-        return new KeyValuePages<>(1, (part, query) -> read(query), keys, KEYS, VALUES, true);
+        return PagedEntries.of(access(), keys, KEYS, VALUES);
     }
 
     @Override

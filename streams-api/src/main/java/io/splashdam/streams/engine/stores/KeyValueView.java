@@ -10,7 +10,6 @@ import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.KeyValueIterator;
-import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import io.splashdam.streams.state.TimestampedKeyValueStore;
 import io.splashdam.streams.state.TimestampedKeyValueStoreWithHeaders;
@@ -21,26 +20,29 @@ import java.util.NoSuchElementException;
 import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
-/** A store of bytes in its own types. Owned by the task's thread. */
-class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>, TaskStore {
-    private final RawStore store;
+/**
+ * Presents one partition of a key-value store in the types of the application. A writable view is owned by the task's
+ * thread. A read-only view is thread-safe, and reads ranges one page at a time.
+ */
+class KeyValueView<K, V> implements KeyRanges<K, V>, TaskStore {
     private final StoreAccess access;
     private final ValueForm form;
     private final Codec<K> keySerde;
     private final Codec<V> valueSerde;
-    private final StoreValues values;
+    
+    /** Null if the view is read-only. */
+    private final @Nullable StoreValues writable;
+
     private final ByteSink bytes = new ByteSink(64);
 
     // The application names the types that the topology gave the store.
     @SuppressWarnings("unchecked")
     private KeyValueView(StoreAccess access, ValueForm form) {
-        super((Codec<K>) access.keys());
         this.access = access;
         this.form = form;
-        this.store = access.forWriting();
         this.keySerde = (Codec<K>) access.keys();
         this.valueSerde = (Codec<V>) access.values(form);
-        this.values = new StoreValues(store, access.values());
+        this.writable = access.writable() == null ? null : new StoreValues(access.forWriting(), access.values());
     }
 
     static StateStore of(StoreAccess access, ValueForm form) {
@@ -75,13 +77,28 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
         return StoreViews.readOnly(access, form, isolationLevel);
     }
 
+    private StoreValues writable() {
+        if (writable == null) {
+            throw new UnsupportedOperationException("This view of store " + name()
+                    + " is read-only. A global store is filled from its topic; write to that topic instead");
+        }
+        return writable;
+    }
+
+    @Override
+    public byte[] bytes(K key) {
+        return SerdeMismatch.bytes(keySerde, key);
+    }
+
     private int slot(K key) {
+        RawStore store = writable().store();
         bytes.clear();
         SerdeMismatch.write(keySerde, key, bytes);
         return store.slot(bytes.array(), 0, bytes.size());
     }
 
     private int slotOfChange(K key, @Nullable V value) {
+        RawStore store = writable().store();
         access.writeKeyOfChange(key, valueSerde, value, bytes);
         return store.slot(bytes.array(), 0, bytes.size());
     }
@@ -89,6 +106,8 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
     // The application names the types that the topology gave the store.
     @SuppressWarnings("unchecked")
     private @Nullable V value(int slot) {
+        StoreValues values = writable();
+        RawStore store = values.store();
         store.load();
         if (!store.isUnexpired(slot)) {
             return null;
@@ -100,6 +119,8 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
     }
 
     private void put(int slot, @Nullable V value) {
+        StoreValues values = writable();
+        RawStore store = values.store();
         if (value == null || FormCodec.isEmpty(valueSerde, value)) {
             store.delete(slot);
         } else if (!(valueSerde instanceof FormCodec formed)) {
@@ -115,7 +136,12 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
 
     @Override
     public @Nullable V get(K key) {
-        return value(slot(key));
+        if (writable != null) {
+            return value(slot(key));
+        }
+        byte[] wanted = bytes(key);
+        byte[] found = access.<byte @Nullable []>read(store -> store.get(wanted));
+        return found == null ? null : valueSerde.deserialize(found, 0, found.length);
     }
 
     @Override
@@ -135,6 +161,8 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
 
     @Override
     public void putAll(List<KeyValue<K, V>> entries) {
+        // A read-only view refuses an empty list too.
+        writable();
         for (KeyValue<K, V> entry : entries) {
             K key = entry.key;
             if (key == null) {
@@ -154,13 +182,15 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
     }
 
     @Override
-    protected KeyValueIterator<K, V> entries(KeyRange keys) {
-        return new Entries(store.range(keys));
+    public KeyValueIterator<K, V> entries(KeyRange keys) {
+        return writable == null
+                ? PagedEntries.of(access, keys, keySerde, valueSerde)
+                : new Entries(writable.store().range(keys));
     }
 
     @Override
     public long approximateNumEntries() {
-        return store.approximateCount();
+        return access.read(RawStore::approximateCount);
     }
 
     private final class Entries implements KeyValueIterator<K, V> {

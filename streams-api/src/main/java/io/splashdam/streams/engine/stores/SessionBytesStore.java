@@ -9,20 +9,19 @@ import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.StateRestoreCallback;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.SessionBytesStoreSupplier;
-import io.splashdam.streams.state.SessionStore;
 import java.util.Comparator;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the session store that a built-in supplier creates. Thread-safe. */
-final class SessionBytesStore extends BytesStore implements SessionStore<Bytes, byte[]> {
+final class SessionBytesStore extends BytesStore implements SessionRanges<Bytes, byte[]> {
     /** The order in which Kafka's in-memory store returns sessions. */
     private static final Comparator<Windowed<Bytes>> BY_END = Comparator.<Windowed<Bytes>>comparingLong(
                     each -> each.window().end())
             .thenComparing(Windowed::key)
             .thenComparing(each -> each.window().start(), Comparator.reverseOrder());
 
-    private final WindowEntries<Bytes, byte[]> entries = windowEntries(-1);
+    private final WindowEntries<Bytes, byte[]> entries = new WindowEntries<>(access(), ValueForm.PLAIN);
 
     SessionBytesStore(SessionBytesStoreSupplier supplier, boolean isPersistent) {
         super(supplier.name(), ValueLayout.PLAIN, StoreShape.session(supplier.retentionPeriod()), isPersistent);
@@ -33,10 +32,11 @@ final class SessionBytesStore extends BytesStore implements SessionStore<Bytes, 
         return (key, value) -> put(ChangelogKeys.session(key), value);
     }
 
-    private KeyValueIterator<Windowed<Bytes>, byte[]> find(
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> find(
             @Nullable Bytes from, @Nullable Bytes to, long earliestEndMs, long latestStartMs, boolean isBackward) {
         KeyValueIterator<Windowed<Bytes>, byte[]> found =
-                entries.entries(0, from, to, earliestEndMs, latestStartMs, isBackward);
+                entries.find(from, to, earliestEndMs, latestStartMs, isBackward);
         return persistent() ? found : CopiedEntries.sorted(found, isBackward ? BY_END.reversed() : BY_END);
     }
 
@@ -51,46 +51,8 @@ final class SessionBytesStore extends BytesStore implements SessionStore<Bytes, 
     }
 
     @Override
-    public void remove(Windowed<Bytes> session) {
-        put(session, null);
-    }
-
-    @Override
     public byte @Nullable [] fetchSession(Bytes key, long startMs, long endMs) {
-        return entries.value(0, store -> new RawSessionStore(store).fetchSession(key.get(), startMs, endMs));
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> fetch(Bytes key) {
-        return fetch(key, key);
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> fetch(@Nullable Bytes from, @Nullable Bytes to) {
-        return find(from, to, 0, Long.MAX_VALUE, false);
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(Bytes key, long earliestEndMs, long latestStartMs) {
-        return find(key, key, earliestEndMs, latestStartMs, false);
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
-            @Nullable Bytes from, @Nullable Bytes to, long earliestEndMs, long latestStartMs) {
-        return find(from, to, earliestEndMs, latestStartMs, false);
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFindSessions(
-            Bytes key, long earliestEndMs, long latestStartMs) {
-        return find(key, key, earliestEndMs, latestStartMs, true);
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFindSessions(
-            @Nullable Bytes from, @Nullable Bytes to, long earliestEndMs, long latestStartMs) {
-        return find(from, to, earliestEndMs, latestStartMs, true);
+        return entries.session(key, startMs, endMs);
     }
 
     @Override

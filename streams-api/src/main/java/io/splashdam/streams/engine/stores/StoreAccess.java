@@ -31,8 +31,7 @@ public record StoreAccess(
         Codec<Object> keys,
         Codec<Object> values,
         long windowSizeMs,
-        boolean isCommitted)
-        implements WindowEntries.Asked {
+        boolean isCommitted) {
 
     /** Returns the access of a store's own thread. */
     public static StoreAccess ofTask(RawStore store, Codec<?> keys, Codec<?> values, long windowSizeMs) {
@@ -66,11 +65,6 @@ public record StoreAccess(
 
     <R> R read(Function<RawStore, R> query) {
         return partition.read(isCommitted ? store -> store.readCommitted(query) : query);
-    }
-
-    @Override
-    public <R> R ask(int part, Function<RawStore, R> query) {
-        return read(query);
     }
 
     /** Returns the store for a change, or throws an {@link UnsupportedOperationException}. */

@@ -72,7 +72,7 @@ public final class StoreViews {
 
     private static StateStore of(StoreAccess access, ValueForm form, Runnable dropped) {
         return switch (access.spec().shape().kind()) {
-            case KEY_VALUE -> access.writable() != null ? KeyValueView.of(access, form) : SharedView.of(access, form);
+            case KEY_VALUE -> KeyValueView.of(access, form);
             case WINDOW -> WindowedViews.ofWindows(access, form);
             case SESSION -> WindowedViews.ofSessions(access, form);
             case VERSIONED -> VersionedViews.ofPartition(access, dropped);

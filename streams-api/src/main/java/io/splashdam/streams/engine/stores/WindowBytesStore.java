@@ -10,14 +10,12 @@ import io.splashdam.streams.processor.StateRestoreCallback;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.TimestampedBytesStore;
 import io.splashdam.streams.state.WindowBytesStoreSupplier;
-import io.splashdam.streams.state.WindowStore;
-import io.splashdam.streams.state.WindowStoreIterator;
 import java.util.Comparator;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the window store that a built-in supplier creates. Thread-safe. */
-class WindowBytesStore extends BytesStore implements WindowStore<Bytes, byte[]> {
+class WindowBytesStore extends BytesStore implements WindowRanges<Bytes, byte[]> {
     /** The order in which Kafka's in-memory store returns windows. */
     private static final Comparator<Windowed<Bytes>> BY_START = Comparator.<Windowed<Bytes>>comparingLong(
                     each -> each.window().start())
@@ -33,7 +31,7 @@ class WindowBytesStore extends BytesStore implements WindowStore<Bytes, byte[]> 
                 StoreShape.window(supplier.retentionPeriod(), supplier.retainDuplicates()),
                 isPersistent);
         this.windowSizeMs = supplier.windowSize();
-        this.entries = windowEntries(windowSizeMs);
+        this.entries = new WindowEntries<>(access(), ValueForm.PLAIN);
     }
 
     @Override
@@ -46,9 +44,10 @@ class WindowBytesStore extends BytesStore implements WindowStore<Bytes, byte[]> 
         return (key, value) -> put(ChangelogKeys.keyOfWindow(key), value, ChangelogKeys.startMs(key));
     }
 
-    private KeyValueIterator<Windowed<Bytes>, byte[]> find(
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> find(
             @Nullable Bytes from, @Nullable Bytes to, long fromMs, long toMs, boolean isBackward) {
-        KeyValueIterator<Windowed<Bytes>, byte[]> found = entries.entries(0, from, to, fromMs, toMs, isBackward);
+        KeyValueIterator<Windowed<Bytes>, byte[]> found = entries.find(from, to, fromMs, toMs, isBackward);
         return persistent() ? found : CopiedEntries.sorted(found, isBackward ? BY_START.reversed() : BY_START);
     }
 
@@ -59,49 +58,7 @@ class WindowBytesStore extends BytesStore implements WindowStore<Bytes, byte[]> 
 
     @Override
     public byte @Nullable [] fetch(Bytes key, long timeMs) {
-        return entries.value(0, store -> new RawWindowStore(store).fetch(key.get(), timeMs));
-    }
-
-    @Override
-    public WindowStoreIterator<byte[]> fetch(Bytes key, long timeFromMs, long timeToMs) {
-        return WindowEntries.byStart(find(key, key, timeFromMs, timeToMs, false));
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> fetch(
-            @Nullable Bytes from, @Nullable Bytes to, long timeFromMs, long timeToMs) {
-        return find(from, to, timeFromMs, timeToMs, false);
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> fetchAll(long timeFromMs, long timeToMs) {
-        return find(null, null, timeFromMs, timeToMs, false);
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> all() {
-        return find(null, null, 0, Long.MAX_VALUE, false);
-    }
-
-    @Override
-    public WindowStoreIterator<byte[]> backwardFetch(Bytes key, long timeFromMs, long timeToMs) {
-        return WindowEntries.byStart(find(key, key, timeFromMs, timeToMs, true));
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetch(
-            @Nullable Bytes from, @Nullable Bytes to, long timeFromMs, long timeToMs) {
-        return find(from, to, timeFromMs, timeToMs, true);
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetchAll(long timeFromMs, long timeToMs) {
-        return find(null, null, timeFromMs, timeToMs, true);
-    }
-
-    @Override
-    public KeyValueIterator<Windowed<Bytes>, byte[]> backwardAll() {
-        return find(null, null, 0, Long.MAX_VALUE, true);
+        return entries.window(key, timeMs);
     }
 
     static final class Timestamped extends WindowBytesStore implements TimestampedBytesStore {

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.stores.typed;
 
 import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.WindowStoreIterator;
 import java.util.function.Function;
@@ -21,7 +22,12 @@ public class MappedIterator<A, B, K, V> implements KeyValueIterator<K, V> {
     /** Converts the values of an iterator whose keys are the starts of windows. */
     public static <B, V> WindowStoreIterator<V> ofStarts(
             KeyValueIterator<Long, B> entries, Function<B, @Nullable V> values) {
-        return new OfStarts<>(entries, values);
+        return new OfStarts<>(entries, start -> start, values);
+    }
+
+    /** Replaces the keys of an iterator over windows by the starts of the windows. */
+    public static <K, V> WindowStoreIterator<V> ofWindows(KeyValueIterator<Windowed<K>, V> entries) {
+        return new OfStarts<>(entries, key -> key.window().start(), value -> value);
     }
 
     @Override
@@ -45,10 +51,10 @@ public class MappedIterator<A, B, K, V> implements KeyValueIterator<K, V> {
         entries.close();
     }
 
-    private static final class OfStarts<B, V> extends MappedIterator<Long, B, Long, V>
+    private static final class OfStarts<A, B, V> extends MappedIterator<A, B, Long, V>
             implements WindowStoreIterator<V> {
-        OfStarts(KeyValueIterator<Long, B> entries, Function<B, @Nullable V> values) {
-            super(entries, start -> start, values);
+        OfStarts(KeyValueIterator<A, B> entries, Function<A, Long> starts, Function<B, @Nullable V> values) {
+            super(entries, starts, values);
         }
     }
 }
