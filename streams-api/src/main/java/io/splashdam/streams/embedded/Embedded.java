@@ -191,9 +191,8 @@ public final class Embedded implements LogClient {
 
     @Override
     public OutputTransaction transaction(String applicationId, String taskGroup, ProcessingGuarantee guarantee) {
-        return guarantee == ProcessingGuarantee.EXACTLY_ONCE
-                ? new EmbeddedTransaction(client, applicationId, applicationId + "-" + taskGroup)
-                : new EmbeddedAtLeastOnce(client, applicationId);
+        boolean isExactlyOnce = guarantee == ProcessingGuarantee.EXACTLY_ONCE;
+        return new EmbeddedTransaction(client, applicationId, isExactlyOnce ? applicationId + "-" + taskGroup : null);
     }
 
     /**

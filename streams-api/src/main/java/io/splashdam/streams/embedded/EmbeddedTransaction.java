@@ -1,19 +1,26 @@
 package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalGroupMember;
 import io.splashdam.broker.local.LocalTransactionalProducer;
 import io.splashdam.broker.local.TopicBatches;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Commits with the exactly-once guarantee. Outputs, changelogs and offsets of a commit form one entry in the broker's
- * journal, so after a crash either all or none of them exist. Nothing is written before the commit. The transactional
- * id fences an earlier run of the same tasks.
+ * Commits the outputs, changelogs and offsets of a stream thread. Nothing is written before the commit.
+ *
+ * <p>With the exactly-once guarantee, a commit is one entry in the broker's journal, so after a crash either all or
+ * nothing of it exists. The transactional id fences an earlier run of the same tasks.
+ *
+ * <p>With the at-least-once guarantee, the offsets are committed once the outputs and changelogs are durable. After a
+ * failure between both steps, the same records are processed again.
  *
  * <p>Owned by a stream thread.
  */
@@ -29,13 +36,14 @@ final class EmbeddedTransaction implements OutputTransaction {
     private final BufferedOutputs buffered;
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
     private final Map<TopicPartition, String> metadata = new HashMap<>();
-    private final LocalTransactionalProducer producer;
+    private final @Nullable LocalTransactionalProducer producer;
 
-    EmbeddedTransaction(LocalClient client, String group, String transactionalId) {
+    /** @param transactionalId null for the at-least-once guarantee */
+    EmbeddedTransaction(LocalClient client, String group, @Nullable String transactionalId) {
         this.client = client;
         this.group = group;
         this.buffered = new BufferedOutputs(client);
-        this.producer = client.transactional(transactionalId);
+        this.producer = transactionalId == null ? null : client.transactional(transactionalId);
     }
 
     @Override
@@ -66,15 +74,9 @@ final class EmbeddedTransaction implements OutputTransaction {
     @Override
     public PendingCommit beginCommit(Runnable onCompletion) {
         BufferedOutputs.Finished finished = buffered.finish();
-        producer.begin();
-        for (TopicBatches part : finished.batches()) {
-            producer.append(part.topic(), part.partition(), part.batches());
-        }
         Embedded.removeDeleted(client, offsets);
-        if (!offsets.isEmpty()) {
-            producer.sendOffsets(new LocalGroupMember(group, -1, UNKNOWN_MEMBER_ID), offsets, metadata);
-        }
-        CompletableFuture<long[]> result = producer.commit();
+        CompletableFuture<long[]> result =
+                producer == null ? appendThenCommit(finished.batches()) : commitAtomically(producer, finished.batches());
         buffered.switchBuffers();
         offsets.clear();
         metadata.clear();
@@ -92,9 +94,32 @@ final class EmbeddedTransaction implements OutputTransaction {
         };
     }
 
+    private CompletableFuture<long[]> commitAtomically(LocalTransactionalProducer transaction, List<TopicBatches> batches) {
+        transaction.begin();
+        for (TopicBatches part : batches) {
+            transaction.append(part.topic(), part.partition(), part.batches());
+        }
+        if (!offsets.isEmpty()) {
+            transaction.sendOffsets(new LocalGroupMember(group, -1, UNKNOWN_MEMBER_ID), offsets, metadata);
+        }
+        return transaction.commit();
+    }
+
+    private CompletableFuture<long[]> appendThenCommit(List<TopicBatches> batches) {
+        Map<TopicPartition, Committed> next = Committed.of(offsets, metadata);
+        CompletableFuture<long[]> appended =
+                batches.isEmpty() ? CompletableFuture.completedFuture(new long[0]) : client.appendAll(batches);
+        return next.isEmpty()
+                ? appended
+                : appended.thenCompose(baseOffsets ->
+                        client.groupOffsets().commitWithMetadata(group, next).thenApply(committed -> baseOffsets));
+    }
+
     @Override
     public void abort() {
-        producer.abort();
+        if (producer != null) {
+            producer.abort();
+        }
         buffered.clear();
         offsets.clear();
         metadata.clear();
@@ -102,6 +127,8 @@ final class EmbeddedTransaction implements OutputTransaction {
 
     @Override
     public void close() {
-        producer.close();
+        if (producer != null) {
+            producer.close();
+        }
     }
 }
