@@ -1,39 +1,29 @@
 package io.splashdam.streams.engine.processor;
 
-import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.ValueTransform;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.ValueTransformerWithKey;
 import io.splashdam.streams.kstream.ValueTransformerWithKeySupplier;
-import io.splashdam.streams.processor.Cancellable;
 import io.splashdam.streams.processor.ProcessorContext;
-import io.splashdam.streams.processor.PunctuationType;
-import io.splashdam.streams.processor.Punctuator;
 import io.splashdam.streams.processor.StateRestoreCallback;
 import io.splashdam.streams.processor.StateStore;
-import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.To;
 import io.splashdam.streams.processor.api.RecordMetadata;
-import java.io.File;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a transformer of values or an exception handler access to its task. Owned by the task's thread. */
-public final class TransformerContext implements ProcessorContext {
+public final class TransformerContext extends DelegatingContext implements ProcessorContext {
     private final OperatorProcessorContext context;
     private Headers headers = new RecordHeaders();
     private long timestampMs = -1;
 
     private TransformerContext(OperatorProcessorContext context) {
+        super(context);
         this.context = context;
     }
 
@@ -122,81 +112,6 @@ public final class TransformerContext implements ProcessorContext {
     @Override
     public long timestamp() {
         return timestampMs;
-    }
-
-    @Override
-    public File stateDir() {
-        return context.stateDir();
-    }
-
-    @Override
-    public StreamsMetrics metrics() {
-        return context.metrics();
-    }
-
-    @Override
-    public String applicationId() {
-        return context.applicationId();
-    }
-
-    @Override
-    public Map<String, Object> appConfigs() {
-        return context.appConfigs();
-    }
-
-    @Override
-    public Map<String, Object> appConfigsWithPrefix(String prefix) {
-        return context.appConfigsWithPrefix(prefix);
-    }
-
-    @Override
-    public Serde<?> keySerde() {
-        return context.keySerde();
-    }
-
-    @Override
-    public Serde<?> valueSerde() {
-        return context.valueSerde();
-    }
-
-    @Override
-    public TaskId taskId() {
-        return context.taskId();
-    }
-
-    @Override
-    public Optional<RecordMetadata> recordMetadata() {
-        return context.recordMetadata();
-    }
-
-    @Override
-    public <S extends StateStore> S getStateStore(String name) {
-        return context.getStateStore(name);
-    }
-
-    @Override
-    public Cancellable schedule(Duration interval, PunctuationType type, Punctuator callback) {
-        return context.schedule(interval, type, callback);
-    }
-
-    @Override
-    public Cancellable schedule(Instant startTime, Duration interval, PunctuationType type, Punctuator callback) {
-        return context.schedule(startTime, interval, type, callback);
-    }
-
-    @Override
-    public void commit() {
-        context.commit();
-    }
-
-    @Override
-    public long currentSystemTimeMs() {
-        return context.currentSystemTimeMs();
-    }
-
-    @Override
-    public long currentStreamTimeMs() {
-        return context.currentStreamTimeMs();
     }
 
     @Override
