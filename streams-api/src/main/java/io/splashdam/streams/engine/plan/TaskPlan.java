@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
+import io.splashdam.streams.engine.topology.WritersFirst;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -272,12 +274,8 @@ public record TaskPlan(
         if (FlushStages.hasCycle(topology)) {
             throw cycleFailure(topology, waiting);
         }
-        return waiting.stream()
-                .filter(part -> waiting.stream()
-                        .filter(other -> reaches(topology, waiting, other, part))
-                        .allMatch(other -> reaches(topology, waiting, part, other)))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("Expected a cycle among " + waiting + ", but found none"));
+        BiPredicate<SubTopology, SubTopology> feeds = (from, into) -> feeds(topology, from, into);
+        return WritersFirst.order(waiting, feeds, feeds).get(0);
     }
 
     private static StartFailure cycleFailure(ProcessorTopology topology, List<SubTopology> waiting) {
@@ -288,26 +286,6 @@ public record TaskPlan(
                 .toList();
         return new StartFailure("The repartition topics of the topology form a cycle (" + String.join(", ", ways)
                 + "). Replace one of them by a topic of your own: write to it with to(), and read it with stream()");
-    }
-
-    private static boolean reaches(
-            ProcessorTopology topology, List<SubTopology> among, SubTopology from, SubTopology into) {
-        Set<SubTopology> seen = new LinkedHashSet<>(List.of(from));
-        List<SubTopology> next = new ArrayList<>(seen);
-        while (!next.isEmpty()) {
-            SubTopology part = next.remove(next.size() - 1);
-            for (SubTopology other : among) {
-                if (feeds(topology, part, other)) {
-                    if (other == into) {
-                        return true;
-                    }
-                    if (seen.add(other)) {
-                        next.add(other);
-                    }
-                }
-            }
-        }
-        return false;
     }
 
     private static boolean feeds(ProcessorTopology topology, SubTopology from, SubTopology into) {

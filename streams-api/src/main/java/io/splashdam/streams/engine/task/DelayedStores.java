@@ -1,14 +1,15 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds the stores that a record may reach only when the next commit begins, because an upstream table caches it or an
@@ -30,14 +31,9 @@ final class DelayedStores {
 
     /** Returns the names of the delayed stores. */
     Set<String> of(SubTopology part) {
-        Set<String> behind = new HashSet<>();
-        Deque<String> open = new ArrayDeque<>(holdingNodes);
-        while (!open.isEmpty()) {
-            part.childrenOf(open.remove()).stream()
-                    .map(TopologyNode::name)
-                    .filter(behind::add)
-                    .forEach(open::add);
-        }
+        Function<String, Stream<String>> children =
+                node -> part.childrenOf(node).stream().map(TopologyNode::name);
+        Set<String> behind = Reachable.from(holdingNodes.stream().flatMap(children).toList(), children);
         Set<String> delayed = new HashSet<>();
         for (TopologyNode node : part.nodes()) {
             if (node instanceof ProcessorNode processor && behind.contains(node.name())) {

@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
@@ -35,11 +36,11 @@ final class Observers {
         graph.parts()
                 .forEach(part ->
                         part.subTopology().nodes().forEach(node -> nodes.put(new Node(part, node.name()), node)));
-        this.ordered = PipelineGraph.reach(
+        this.ordered = Reachable.from(
                 nodes.keySet().stream().filter(this::observes).toList(),
                 node -> Stream.of(before(node), writersOfStores(node), clockSources(node))
                         .flatMap(each -> each));
-        this.beforeStreamJoins = PipelineGraph.reach(
+        this.beforeStreamJoins = Reachable.from(
                 nodes.keySet().stream()
                         .filter(this::joinsStreams)
                         .flatMap(this::before)
@@ -54,7 +55,7 @@ final class Observers {
     /** Returns true if the records of a source can cause further records of the same source. */
     boolean isInLoop(Part part, SourceNode source) {
         Node start = new Node(part, source.name());
-        return PipelineGraph.reach(before(start).toList(), node -> Stream.concat(before(node), writersOfStores(node)))
+        return Reachable.from(before(start).toList(), node -> Stream.concat(before(node), writersOfStores(node)))
                 .contains(start);
     }
 
@@ -85,7 +86,7 @@ final class Observers {
                 .map(join -> new Node(part, join.name()))
                 .filter(join -> stores(join).noneMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED))
                 .flatMap(
-                        join -> PipelineGraph.reach(before(join).toList(), this::before).stream()
+                        join -> Reachable.from(before(join).toList(), this::before).stream()
                                 .filter(this::leavesOrder)
                                 .limit(1)
                                 .map(
@@ -145,7 +146,7 @@ final class Observers {
         boolean isSelecting = uses(node, OrderUse.SELECTS, OrderUse.CHANGES_KEYS)
                 || (nodes.get(node) instanceof SinkNode sink && sink.mayRouteByValue());
         return isSelecting
-                && PipelineGraph.reach(List.of(node), each -> keepsState(each) ? Stream.empty() : before(each)).stream()
+                && Reachable.from(List.of(node), each -> keepsState(each) ? Stream.empty() : before(each)).stream()
                         .anyMatch(each -> uses(each, OrderUse.STREAMS_UPDATES));
     }
 
@@ -161,7 +162,7 @@ final class Observers {
                 ? !application.topology().isRepartition(sink.topic())
                 : node.part.subTopology().childrenOf(node.name).isEmpty();
         return isLast
-                && PipelineGraph.reach(List.of(node), each -> keepsState(each) ? Stream.empty() : parents(each))
+                && Reachable.from(List.of(node), each -> keepsState(each) ? Stream.empty() : parents(each))
                         .stream()
                         .anyMatch(this::isRepartitioned);
     }
@@ -170,7 +171,7 @@ final class Observers {
     private boolean isRepartitioned(Node node) {
         List<Node> sinks = nodes.get(node) instanceof SourceNode ? before(node).toList() : List.of();
         return sinks.size() > 1
-                || PipelineGraph.reach(sinks, this::parents).stream().anyMatch(this::movesKeys);
+                || Reachable.from(sinks, this::parents).stream().anyMatch(this::movesKeys);
     }
 
     private boolean movesKeys(Node node) {
@@ -190,7 +191,7 @@ final class Observers {
 
     /** How many updates a table has depends on caches and on order. */
     private boolean receivesUpdates(Node node) {
-        return PipelineGraph.reach(before(node).toList(), this::before).stream().anyMatch(this::keepsState);
+        return Reachable.from(before(node).toList(), this::before).stream().anyMatch(this::keepsState);
     }
 
     /** Returns true if the rows of a table come from one partition of the input, or end with the same values in any order. */

@@ -1,16 +1,13 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.kstream.Watermarks;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,21 +81,11 @@ public final class PipelineGraph {
                 part.outputs().forEach(topic -> add(writers, topic, part));
             }
         }
-        parts.forEach(part -> upstream.put(part, reach(List.of(part), this::writersOf)));
+        parts.forEach(part -> upstream.put(part, Reachable.from(List.of(part), this::writersOf)));
     }
 
     private static void add(Map<String, List<Part>> byTopic, String topic, Part part) {
         byTopic.computeIfAbsent(topic, any -> new ArrayList<>()).add(part);
-    }
-
-    /** Returns the given elements, and all that can be reached from them. */
-    static <T> Set<T> reach(Collection<T> first, Function<T, Stream<T>> next) {
-        Set<T> found = new LinkedHashSet<>(first);
-        Deque<T> open = new ArrayDeque<>(found);
-        while (!open.isEmpty()) {
-            next.apply(open.remove()).filter(found::add).forEach(open::add);
-        }
-        return found;
     }
 
     /** Returns the task that has a {@link Part#writer} number, such as "task 0_2 of application shop", or else "". */
@@ -151,7 +138,7 @@ public final class PipelineGraph {
 
     /** Returns a part, and those whose records reach it through repartition topics only. */
     Set<Part> repartitionedInto(Part part) {
-        return reach(
+        return Reachable.from(
                 List.of(part),
                 each -> each.inputs().stream()
                         .filter(each.application::isRepartition)
@@ -174,7 +161,7 @@ public final class PipelineGraph {
 
     /** Returns the parts that repartition topics connect with a part. With {@code exchange=local} they advance together. */
     Set<Part> connected(Part part) {
-        return reach(List.of(part), this::neighbors);
+        return Reachable.from(List.of(part), this::neighbors);
     }
 
     private Stream<Part> neighbors(Part part) {
@@ -218,6 +205,6 @@ public final class PipelineGraph {
                         ? part.inputs().stream().flatMap(input -> writersBefore(input, part).stream())
                         : writersOf(part),
                 isLocal.test(part) ? neighbors(part) : Stream.empty());
-        return reach(writersBefore(topic, reader), awaited).contains(reader);
+        return Reachable.from(writersBefore(topic, reader), awaited).contains(reader);
     }
 }

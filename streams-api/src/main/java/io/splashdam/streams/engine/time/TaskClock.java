@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.time;
 
 import io.splashdam.streams.engine.time.Sequencer.DelayedHold;
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
@@ -145,7 +146,7 @@ public final class TaskClock {
             parentsOfStores(part, node).map(this::of).forEach(input -> {
                 // A node cannot wait for one that waits for it.
                 if (!clock.inputs.contains(input)
-                        && !PipelineGraph.reach(List.of(input), each -> each.inputs.stream())
+                        && !Reachable.from(List.of(input), each -> each.inputs.stream())
                                 .contains(clock)) {
                     clock.inputs.add(input);
                 }

@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.topology;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
@@ -56,18 +55,7 @@ public final class WritersFirst {
 
     /** Returns a part, followed by all that its records can reach. */
     public static <T> List<T> downstream(T first, List<T> among, BiPredicate<T, T> feeds) {
-        List<T> found = new ArrayList<>(List.of(first));
-        List<T> others = new ArrayList<>(among);
-        others.remove(first);
-        for (int i = 0; i < found.size(); i++) {
-            for (Iterator<T> left = others.iterator(); left.hasNext(); ) {
-                T other = left.next();
-                if (feeds.test(found.get(i), other)) {
-                    found.add(other);
-                    left.remove();
-                }
-            }
-        }
-        return found;
+        return List.copyOf(
+                Reachable.from(List.of(first), part -> among.stream().filter(other -> feeds.test(part, other))));
     }
 }
