@@ -1,7 +1,6 @@
 package io.splashdam.state;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,25 +10,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread. The end of a session determines its age. Sessions that ended before the retention time
  * are not returned, and cannot be put. {@link RawStore#keepExpired} postpones both.
  */
-public final class RawSessionStore {
+public final class RawSessionStore extends SegmentedStore {
     private static final int MAX_SEARCHED_SEGMENTS = 8;
-
-    private final RawStore store;
-    private final StoreSegments storeSegments;
 
     /** Creates a view of {@code store}. */
     public RawSessionStore(RawStore store) {
-        if (store.spec().shape().kind() != StoreShape.Kind.SESSION) {
-            throw new IllegalArgumentException("Expected a session store, but " + store.name() + " has the kind "
-                    + store.spec().shape().kind());
-        }
-        this.store = store;
-        this.storeSegments = store.segments();
-    }
-
-    /** Returns the underlying store, in which slots are loaded and written. */
-    public RawStore entries() {
-        return store;
+        super(store, StoreShape.Kind.SESSION);
     }
 
     /**
@@ -72,7 +58,7 @@ public final class RawSessionStore {
         KeyTimeIndex index = storeSegments.index();
         if (index == null || !index.covers(liveFromMs)) {
             try (SessionCursor cursor =
-                    findSessions(key, earliestEndMs, latestStartMs).upToSegmentOf(lastEndMs(latestStartMs))) {
+                    cursor(key, key, earliestEndMs, latestStartMs, lastEndMs(latestStartMs))) {
                 while (cursor.next()) {
                     byte[] stored = cursor.storedKey();
                     into.add(store.slot(stored, 0, stored.length), cursor.endMs(), cursor.startMs());
@@ -182,8 +168,13 @@ public final class RawSessionStore {
      */
     public SessionCursor findSessions(
             byte @Nullable [] fromKey, byte @Nullable [] toKey, long earliestEndMs, long latestStartMs) {
+        return cursor(fromKey, toKey, earliestEndMs, latestStartMs, Long.MAX_VALUE);
+    }
+
+    private SessionCursor cursor(
+            byte @Nullable [] fromKey, byte @Nullable [] toKey, long earliestEndMs, long latestStartMs, long lastEndMs) {
         long fromMs = Math.max(earliestEndMs, storeSegments.minRetainedMs());
-        return new SessionCursor(store, storeSegments, fromKey, toKey, fromMs, latestStartMs);
+        return new SessionCursor(store, fromKey, toKey, fromMs, latestStartMs, lastEndMs);
     }
 
     /**
@@ -193,7 +184,7 @@ public final class RawSessionStore {
      */
     public SessionCursor findClosing(long earliestEndMs, long latestEndMs) {
         long fromMs = Math.max(earliestEndMs, storeSegments.minRetainedMs() - 1);
-        return new SessionCursor(store, storeSegments, null, null, fromMs, Long.MAX_VALUE).upToSegmentOf(latestEndMs);
+        return new SessionCursor(store, null, null, fromMs, Long.MAX_VALUE, latestEndMs);
     }
 
     /** Returns all sessions of a key. */
@@ -215,54 +206,5 @@ public final class RawSessionStore {
     /** Returns all sessions. */
     public SessionCursor all() {
         return findSessions(null, null, 0, Long.MAX_VALUE);
-    }
-
-    /** Advances stream time without an entry. */
-    public void advance(long timeMs) {
-        storeSegments.advance(timeMs);
-    }
-
-    /**
-     * Makes {@link #advance} determine the stream time instead of the entries. The time begins with the one that {@link
-     * #storeStreamTime} stored last. Must be called before the first access.
-     */
-    public void useWatermarks() {
-        storeSegments.useWatermarks();
-    }
-
-    /** Stores the stream time for the next start. Returns true if it has changed since the last call. */
-    public boolean storeStreamTime() {
-        return storeSegments.storeStreamTime();
-    }
-
-    /** Returns the time that {@link #storeStreamTime} stored last, or -1 if there is none. */
-    public long storedStreamTimeMs() {
-        return storeSegments.storedStreamTimeMs();
-    }
-
-    /** Returns the time that {@link #storedTimeMs(long)} stored last, or -1 if there is none. */
-    public long storedTimeMs() {
-        return storeSegments.storedTimeMs();
-    }
-
-    /**
-     * Stores a time beside the entries, under a key that no entry has. Operators use it to store up to which time they
-     * have emitted results.
-     */
-    public void storedTimeMs(long timeMs) {
-        storeSegments.storedTimeMs(timeMs);
-    }
-
-    /**
-     * Returns the stream time: the highest session end so far, or the time set by {@link #advance}. -1 if there is
-     * none.
-     */
-    public long streamTimeMs() {
-        return storeSegments.streamTimeMs();
-    }
-
-    static boolean isBetween(byte @Nullable [] from, byte @Nullable [] to, byte[] stored, int at, int end) {
-        return (from == null || Arrays.compareUnsigned(from, 0, from.length, stored, at, end) <= 0)
-                && (to == null || Arrays.compareUnsigned(stored, at, end, to, 0, to.length) <= 0);
     }
 }

@@ -18,27 +18,20 @@ import org.jspecify.annotations.Nullable;
  * try (WindowCursor cursor = windows.fetch(key, fromMs, toMs)) { while (cursor.next()) … }
  * }</pre>
  */
-public final class RawWindowStore {
+public final class RawWindowStore extends SegmentedStore {
     private static final int PREFIX_BYTES = Long.BYTES;
     private static final int SUFFIX_BYTES = Long.BYTES + Integer.BYTES;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
-    private final RawStore store;
-    private final StoreSegments storeSegments;
     private final boolean retainsDuplicates;
     private final ExpectedKeys expected = new ExpectedKeys();
     private byte[] composed = new byte[64];
 
     /** Creates a view of {@code store}. */
     public RawWindowStore(RawStore store) {
-        if (store.spec().shape().kind() != StoreShape.Kind.WINDOW) {
-            throw new IllegalArgumentException("Expected a window store, but " + store.name() + " has the kind "
-                    + store.spec().shape().kind());
-        }
-        this.store = store;
-        this.storeSegments = store.segments();
+        super(store, StoreShape.Kind.WINDOW);
         this.retainsDuplicates = store.spec().shape().retainsDuplicates();
     }
 
@@ -95,11 +88,6 @@ public final class RawWindowStore {
     /** Keeps the windows that are exactly as old as the retention time, which Kafka Streams does not return. */
     public void keepLimit() {
         storeSegments.keepLimit();
-    }
-
-    /** Returns the underlying store. It contains the slots that {@link #slot} returns. */
-    public RawStore entries() {
-        return store;
     }
 
     /**
@@ -186,7 +174,7 @@ public final class RawWindowStore {
      * Returns the windows of a key that start from {@code fromMs} to {@code toMs}, both inclusive, in ascending order.
      */
     public WindowCursor fetch(byte[] key, long fromMs, long toMs) {
-        return new WindowCursor(store, storeSegments, key, key, fromMs, toMs);
+        return fetch(key, key, fromMs, toMs);
     }
 
     /**
@@ -194,7 +182,8 @@ public final class RawWindowStore {
      * Older segments come first.
      */
     public WindowCursor fetch(byte @Nullable [] fromKey, byte @Nullable [] toKey, long fromMs, long toMs) {
-        return new WindowCursor(store, storeSegments, fromKey, toKey, fromMs, toMs);
+        long firstMs = Math.max(Math.max(0L, fromMs), storeSegments.minRetainedMs());
+        return new WindowCursor(store, fromKey, toKey, firstMs, toMs);
     }
 
     /**
@@ -219,49 +208,5 @@ public final class RawWindowStore {
     /** Returns all windows. */
     public WindowCursor all() {
         return fetchAll(0, Long.MAX_VALUE);
-    }
-
-    /** Advances stream time without an entry. */
-    public void advance(long timeMs) {
-        storeSegments.advance(timeMs);
-    }
-
-    /**
-     * Makes {@link #advance} determine the stream time instead of the entries. The time begins with the one that {@link
-     * #storeStreamTime} stored last. Must be called before the first access.
-     */
-    public void useWatermarks() {
-        storeSegments.useWatermarks();
-    }
-
-    /** Stores the stream time for the next start. Returns true if it has changed since the last call. */
-    public boolean storeStreamTime() {
-        return storeSegments.storeStreamTime();
-    }
-
-    /** Returns the time that {@link #storeStreamTime} stored last, or -1 if there is none. */
-    public long storedStreamTimeMs() {
-        return storeSegments.storedStreamTimeMs();
-    }
-
-    /** Returns the time that {@link #storedTimeMs(long)} stored last, or -1 if there is none. */
-    public long storedTimeMs() {
-        return storeSegments.storedTimeMs();
-    }
-
-    /**
-     * Stores a time beside the entries, under a key that no entry has. Operators use it to store up to which time they
-     * have emitted results.
-     */
-    public void storedTimeMs(long timeMs) {
-        storeSegments.storedTimeMs(timeMs);
-    }
-
-    /**
-     * Returns the stream time: the highest window start so far, or the time set by {@link #advance}. -1 if there is
-     * none.
-     */
-    public long streamTimeMs() {
-        return storeSegments.streamTimeMs();
     }
 }

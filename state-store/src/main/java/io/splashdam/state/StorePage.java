@@ -250,7 +250,7 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
                     : endMs;
             boolean isWanted = endMs >= fromMs
                     && startMs <= query.toMs()
-                    && RawSessionStore.isBetween(query.fromKey(), query.toKey(), stored, Long.BYTES, keyEnd);
+                    && SegmentCursor.isBetween(query.fromKey(), query.toKey(), stored, Long.BYTES, keyEnd);
             return isWanted
                     ? new Entry(stored, Arrays.copyOfRange(stored, Long.BYTES, keyEnd), startMs, endMs, value.get())
                     : null;
