@@ -97,7 +97,7 @@ public final class Expiry {
             nowMs = recordMs;
         }
         if (!usesWatermarks) {
-            timeMs = Math.max(timeMs, store.timeOf(recordMs));
+            timeMs = Math.max(timeMs, store.time().timeOf(recordMs));
         }
     }
 
@@ -229,7 +229,7 @@ public final class Expiry {
             return;
         }
         List<byte[]> keys = new ArrayList<>();
-        try (StateCursor cursor = store.entries(from, null)) {
+        try (StateCursor cursor = store.reader().entries(from, null)) {
             while (keys.size() < limit && cursor.next()) {
                 keys.add(cursor.key());
             }
@@ -267,7 +267,7 @@ public final class Expiry {
             nowMs = timeMs;
         }
         if (mark == null || ByteBuffer.wrap(mark).getLong(Long.BYTES) != ttlMs) {
-            try (StateCursor cursor = store.entries(null, null)) {
+            try (StateCursor cursor = store.reader().entries(null, null)) {
                 notIndexedFrom = cursor.next() ? NOTHING : null;
             }
         } else if (mark.length > 2 * Long.BYTES) {

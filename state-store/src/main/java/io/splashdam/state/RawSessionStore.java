@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * values by key and session.
  *
  * <p>Owned by the task's thread. The end of a session determines its age. Sessions that ended before the retention time
- * are not returned, and cannot be put. {@link RawStore#keepExpired} postpones both.
+ * are not returned, and cannot be put. {@link StoreTime#keepExpired} postpones both.
  */
 public final class RawSessionStore extends SegmentedStore {
     private static final int MAX_SEARCHED_SEGMENTS = 8;

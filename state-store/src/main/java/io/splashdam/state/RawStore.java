@@ -1,15 +1,9 @@
 package io.splashdam.state;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
-import java.util.function.LongSupplier;
-import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +24,6 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class RawStore {
-    /** The maximum number of keys in one lookup. */
-    private static final int MULTI_GET_KEYS = 1024;
-
-    /** Larger stores return an estimate of their size. */
-    private static final int MAX_COUNTED = 10_000;
-
-    private static final byte[] NO_BYTES = {};
-
     private final StoreSpec spec;
     private final int index;
     private final StateBackend backend;
@@ -45,14 +31,10 @@ public final class RawStore {
     private final StoreCache cache;
     private final StoreSegments storeSegments;
     private final CachedObjects objects;
-    private final WrittenTimes written;
-    private @Nullable LongUnaryOperator clock;
-
-    /** The slots that are not in the backend yet, by key. Guarded by {@link #lock}, because queries fill it. */
-    private final NavigableMap<byte[], Integer> sortedUnwritten = new TreeMap<>(Arrays::compareUnsigned);
-
-    /** The number of unwritten slots in {@link #sortedUnwritten}. The next range query adds the others. */
-    private int sortedCount;
+    private final StoreTime time;
+    private final BackendLookup lookup;
+    private final KeyReader reader;
+    private final WriteBack writeBack;
 
     private final @Nullable VersionChanges versionChanges;
     private final @Nullable ExternalStore external;
@@ -64,13 +46,6 @@ public final class RawStore {
     private long writeCount;
     private boolean allowsCommittedReads;
 
-    /** The thread that is in {@link #readCommitted}. Each thread compares it only with itself. */
-    private @Nullable Thread committedReader;
-
-    private volatile byte @Nullable [] deletedBelow;
-    private byte[][] lookupKeys = new byte[16][];
-    private byte[] @Nullable [] lookupValues = new byte[16][];
-
     RawStore(StoreSpec spec, int index, StateBackend backend, CacheSize size) {
         this.cache = size.bytes() == 0 ? StoreCache.smallest() : new StoreCache();
         this.spec = spec;
@@ -80,7 +55,9 @@ public final class RawStore {
         this.storeSegments = new StoreSegments(this);
         this.objects =
                 new CachedObjects(cache, limit, storeSegments, spec.layout().prefixBytes());
-        this.written = new WrittenTimes(spec.shape(), backend, index);
+        this.time = new StoreTime(this, storeSegments);
+        this.lookup = new BackendLookup(spec.shape(), index, backend, cache, limit);
+        this.reader = new KeyReader(index, backend, cache, limit, objects, lookup);
         this.external = backend.external(index);
         if (external != null) {
             this.versionChanges = external.changes();
@@ -88,6 +65,7 @@ public final class RawStore {
             this.versionChanges =
                     spec.isLogged() && spec.shape().kind() == StoreShape.Kind.VERSIONED ? new VersionChanges() : null;
         }
+        this.writeBack = new WriteBack(this, index, cache, limit, objects, lookup);
     }
 
     /** Returns the specification of the store. */
@@ -144,73 +122,14 @@ public final class RawStore {
         return limit.uncommittedBytes();
     }
 
+    /** Returns the time by which the entries expire. */
+    public StoreTime time() {
+        return time;
+    }
+
     /** Returns the segments of a window, session or versioned store. All views of the store share them. */
     StoreSegments segments() {
         return storeSegments;
-    }
-
-    /**
-     * Limits the stream time by which entries expire. Must be called before the first record.
-     *
-     * @param timeOf returns the time to which a timestamp may advance the store, or -1
-     */
-    public void setClock(LongUnaryOperator timeOf) {
-        clock = timeOf;
-    }
-
-    /**
-     * Keeps the windows of an earlier run until time advances. Otherwise the latest window determines the time after a
-     * restart, although a {@linkplain #setClock clock} may have held it back. Must be called before the first record.
-     */
-    public void keepRestored() {
-        storeSegments.keepRestored();
-    }
-
-    /**
-     * Declares that an operator reads no entry that has expired at its stream time, and that it {@linkplain
-     * RawWindowStore#advance advances} the store to that time after a restart. Entries that have expired for all such
-     * operators are then dropped before their segment is deleted.
-     */
-    public void addKeptTime(LongSupplier timeMs) {
-        storeSegments.addKeptTime(timeMs);
-    }
-
-    /** Returns the end of the first segment with entries that ends after a time, or -1 if no other segment follows it. */
-    public long endOfOlderSegmentMs(long timeMs) {
-        long segmentMs = spec().shape().segmentMs();
-        long last = storeSegments.last();
-        long segment = storeSegments.after(timeMs / segmentMs - 1);
-        return segment < last ? (segment + 1) * segmentMs : -1;
-    }
-
-    /** Returns true if {@link #setClock} has been called. */
-    public boolean hasClock() {
-        return clock != null;
-    }
-
-    long timeOf(long timestampMs) {
-        return clock == null ? timestampMs : clock.applyAsLong(timestampMs);
-    }
-
-    /**
-     * Makes a window or session store return its expired entries and accept changes of them, until it has grown by the
-     * size of its cache or is opened again. Must be called before the first access. An external store ignores this,
-     * because it deletes its entries itself.
-     */
-    public void keepExpired() {
-        if (external == null) {
-            storeSegments.keepExpired();
-        }
-    }
-
-    /** Returns the time from which the entries of a window, session or versioned store expire, or -1 if it is empty. */
-    public long streamTimeMs() {
-        return storeSegments.streamTimeMs();
-    }
-
-    /** Returns true if a window or session store has deleted the entries of this time, and no longer accepts any. */
-    public boolean hasDeleted(long timeMs) {
-        return storeSegments.isDeleted(timeMs);
     }
 
     /**
@@ -271,39 +190,17 @@ public final class RawStore {
         if (expiry != null) {
             expiry.restore();
         }
-        synchronized (lock()) {
-            Thread before = committedReader;
-            committedReader = allowsCommittedReads ? Thread.currentThread() : null;
-            try {
-                return query.apply(this);
-            } finally {
-                committedReader = before;
-            }
-        }
+        return reader.isolated(allowsCommittedReads, () -> query.apply(this));
+    }
+
+    /** Returns the reader for pages and for ranges that include expired entries. */
+    public KeyReader reader() {
+        return reader;
     }
 
     /** Returns the value of a key, or null if there is none. */
     public byte @Nullable [] get(byte[] key) {
-        return expiry == null ? value(key) : expiry.withoutExpired(value(key));
-    }
-
-    private byte @Nullable [] value(byte[] key) {
-        int slot = cache.find(key, 0, key.length);
-        if (slot < 0 || cache.valueLength(slot) == StoreCache.UNKNOWN) {
-            byte[] value = backendValue(key, 0, key.length);
-            if (value != null) {
-                limit.onFound();
-            }
-            return value;
-        }
-        return slotValue(slot);
-    }
-
-    private byte @Nullable [] slotValue(int slot) {
-        if (Thread.currentThread().equals(committedReader)) {
-            return committedValue(slot);
-        }
-        return copyOfValue(slot);
+        return expiry == null ? reader.value(key) : expiry.withoutExpired(reader.value(key));
     }
 
     /** Sets the value of a key. */
@@ -320,28 +217,13 @@ public final class RawStore {
      * Returns the current entries with {@code from <= key < to} in the order of unsigned bytes. Null removes a bound.
      */
     public StateCursor range(byte @Nullable [] from, byte @Nullable [] to) {
-        StateCursor entries = entries(from, to);
+        StateCursor entries = reader.entries(from, to);
         return expiry == null ? entries : expiry.withoutExpired(entries);
-    }
-
-    /**
-     * Returns a range of windows or sessions. If {@code onlyKey} is not null, entries of other keys may be left out.
-     */
-    StateCursor range(byte[] from, byte[] to, byte @Nullable [] onlyKey) {
-        return external == null
-                ? range(from, to)
-                : new MergedCursor(unwrittenBetween(from, to), external.range(new KeyRange(from, to, false), onlyKey));
-    }
-
-    /** Like {@link #range(byte[], byte[])}, but includes expired entries that have not been deleted yet. */
-    StateCursor entries(byte @Nullable [] from, byte @Nullable [] to) {
-        return new MergedCursor(unwrittenBetween(from, to), backend.range(index, from, to));
     }
 
     /** Returns the entries like {@link #range(byte[], byte[])}, but in reverse order. */
     public StateCursor reverseRange(byte @Nullable [] from, byte @Nullable [] to) {
-        StateCursor entries = new MergedCursor(
-                unwrittenBetween(from, to).descendingMap(), backend.reverseRange(index, from, to), true);
+        StateCursor entries = reader.reverseEntries(from, to);
         return expiry == null ? entries : expiry.withoutExpired(entries);
     }
 
@@ -357,76 +239,7 @@ public final class RawStore {
 
     /** Returns the number of entries. For a large store it is an estimate. */
     public long approximateCount() {
-        if (external != null) {
-            return external.approximateCount();
-        }
-        long count = 0;
-        try (StateCursor entries = all()) {
-            while (entries.next()) {
-                if (++count == MAX_COUNTED) {
-                    return Math.max(count, backend.approximateCount(index));
-                }
-            }
-        }
-        return count;
-    }
-
-    /**
-     * Returns an upper bound for a {@link #range} of which only the first entries are needed. A range query copies all
-     * changed entries in the range. With the returned bound there are at most {@code maxChanges} of them.
-     *
-     * @return {@code to} if the range does not contain more changes
-     */
-    public byte @Nullable [] endOfPage(byte @Nullable [] from, byte @Nullable [] to, int maxChanges) {
-        synchronized (lock()) {
-            return keyAfter(slotsBetween(from, to), maxChanges, to);
-        }
-    }
-
-    /** Like {@link #endOfPage}, but returns a lower bound for {@link #reverseRange}. */
-    byte @Nullable [] startOfPage(byte @Nullable [] from, byte @Nullable [] to, int maxChanges) {
-        synchronized (lock()) {
-            return keyAfter(slotsBetween(from, to).descendingMap(), maxChanges - 1, from);
-        }
-    }
-
-    private static byte @Nullable [] keyAfter(Map<byte[], Integer> slots, int skipped, byte @Nullable [] otherwise) {
-        int left = skipped;
-        for (byte[] key : slots.keySet()) {
-            if (left-- == 0) {
-                return key;
-            }
-        }
-        return otherwise;
-    }
-
-    private NavigableMap<byte[], byte @Nullable []> unwrittenBetween(byte @Nullable [] from, byte @Nullable [] to) {
-        NavigableMap<byte[], byte @Nullable []> between = new TreeMap<>(Arrays::compareUnsigned);
-        synchronized (lock()) {
-            slotsBetween(from, to).forEach((key, slot) -> between.put(key, slotValue(slot)));
-        }
-        return between;
-    }
-
-    /** Returns the slots in a range that are not in the backend yet, by key. */
-    private NavigableMap<byte[], Integer> slotsBetween(byte @Nullable [] from, byte @Nullable [] to) {
-        for (; sortedCount < cache.unwrittenCount(); sortedCount++) {
-            int slot = cache.unwrittenSlot(sortedCount);
-            sortedUnwritten.put(cache.key(slot), slot);
-            limit.onRangeQuery();
-        }
-        if (from != null && to != null && Arrays.compareUnsigned(from, to) > 0) {
-            return new TreeMap<>(Arrays::compareUnsigned);
-        }
-        NavigableMap<byte[], Integer> part = from == null ? sortedUnwritten : sortedUnwritten.tailMap(from, true);
-        return to == null ? part : part.headMap(to, false);
-    }
-
-    private void clearSorted() {
-        if (sortedCount > 0) {
-            sortedUnwritten.clear();
-            sortedCount = 0;
-        }
+        return external != null ? external.approximateCount() : reader.approximateCount(all());
     }
 
     /** Keeps the committed values of changed slots from now on, so that {@link #committedValue} can return them. */
@@ -436,8 +249,7 @@ public final class RawStore {
 
     /** Returns true if the key of a slot had a value after the last commit. */
     public boolean wasPresent(int slot) {
-        int length = cache.isDirty(slot) ? cache.committedLength(slot) : cache.valueLength(slot);
-        return length == StoreCache.UNKNOWN ? backendValue(slot) != null : length >= 0;
+        return reader.wasPresent(slot);
     }
 
     /**
@@ -445,29 +257,7 @@ public final class RawStore {
      * #keepCommittedValues}.
      */
     public byte @Nullable [] committedValue(int slot) {
-        boolean isDirty = cache.isDirty(slot);
-        int length = isDirty ? cache.committedLength(slot) : cache.valueLength(slot);
-        if (length == StoreCache.UNKNOWN) {
-            return backendValue(slot);
-        }
-        return length < 0 ? null : isDirty ? cache.committedValue(slot) : cache.value(slot);
-    }
-
-    /**
-     * Returns the backend's value of a key that has not been looked up yet. In this case there is no newer value on the
-     * heap.
-     */
-    private byte @Nullable [] backendValue(int slot) {
-        return backendValue(cache.arena(), cache.keyAt(slot), cache.keyLength(slot));
-    }
-
-    private byte @Nullable [] backendValue(byte[] key, int at, int length) {
-        return written.mayContain(spec.shape().timeMs(key, at, length)) ? backend.get(index, key, at, length) : null;
-    }
-
-    /** Returns the {@linkplain StoreShape#timeMs time} in the key of a slot. */
-    private long timeMs(int slot) {
-        return spec.shape().timeMs(cache.arena(), cache.keyAt(slot), cache.keyLength(slot));
+        return reader.committedValue(slot);
     }
 
     /**
@@ -496,41 +286,10 @@ public final class RawStore {
         return cache.valuesIn(limit.uncommittedBytes());
     }
 
-    /**
-     * Loads the values of all slots that are not on the heap yet. There is one lookup for every {@value
-     * #MULTI_GET_KEYS} keys (RocksCallsBenchmark).
-     */
+    /** Loads the values of all slots that are not on the heap yet, with few lookups in the backend. */
     public void load() {
-        if (!cache.hasUnknown()) {
-            return;
-        }
-        written.read();
-        int count = cache.stillUnknown(slot -> written.mayContain(timeMs(slot)));
-        for (int from = 0; from < count; from += MULTI_GET_KEYS) {
-            load(from, Math.min(MULTI_GET_KEYS, count - from));
-        }
-        cache.clearUnknown();
-    }
-
-    private void load(int from, int count) {
-        if (lookupKeys.length < count) {
-            lookupKeys = new byte[count][];
-            lookupValues = new byte[count][];
-        }
-        for (int i = 0; i < count; i++) {
-            lookupKeys[i] = cache.key(cache.unknownSlot(from + i));
-        }
-        backend.multiGet(index, lookupKeys, lookupValues, count);
-        for (int i = 0; i < count; i++) {
-            int slot = cache.unknownSlot(from + i);
-            byte[] value = lookupValues[i];
-            lookupValues[i] = null;
-            if (value == null) {
-                cache.fillAbsent(slot);
-            } else {
-                cache.fill(slot, value);
-                limit.onFound();
-            }
+        if (cache.hasUnknown()) {
+            lookup.load();
         }
     }
 
@@ -608,8 +367,7 @@ public final class RawStore {
 
     /** Returns a copy of the value of a loaded slot, or null if it has none. */
     public byte @Nullable [] copyOfValue(int slot) {
-        byte[] pending = objects.pendingValue(slot);
-        return pending != null || cache.valueLength(slot) < 0 ? pending : cache.value(slot);
+        return reader.copyOfValue(slot);
     }
 
     /** Returns the value of a slot that has one. It is converted only if the cache does not have its object. */
@@ -677,6 +435,10 @@ public final class RawStore {
         return deletionHeaders.get(slot);
     }
 
+    void clearDeletionHeaders() {
+        deletionHeaders.clear();
+    }
+
     /** Returns the number of updates and deletions since the store was opened. */
     public long writeCount() {
         return writeCount;
@@ -719,58 +481,9 @@ public final class RawStore {
         cache.prefetch(slots, index, count);
     }
 
-    /**
-     * Deletes all entries with smaller keys with the next write. They are deleted in the backend only, without
-     * changelog records.
-     */
-    void deleteBelow(byte[] key) {
-        deletedBelow = key;
-    }
-
     /** Returns true if the entries on the heap exceed their limit, so that a commit should follow soon. */
     public boolean isFull() {
-        return cache.dirtyBytes() + versionBytes() > limit.uncommittedBytes() || needsWrite();
-    }
-
-    /** Returns true if a commit alone does not make room. */
-    boolean needsWrite() {
-        return cache.sizeBytes() + versionBytes() > limit.bytes() || cache.unwrittenBytes() > limit.unwrittenBytes();
-    }
-
-    /**
-     * Tries to make room in a window or session store without a write, so that entries that expire soon never reach the
-     * backend (ADR 111). All changes must have been committed, and all slots become invalid.
-     *
-     * @return false if the store still {@linkplain #needsWrite needs a write}
-     */
-    boolean avoidWrite() {
-        if (spec.shape().kind().suffixBytes() == 0 || external != null) {
-            return false;
-        }
-        if (!dropObsolete() && cache.unwrittenCount() > 0) {
-            limit.onExpiring(cache.sizeBytes(), storeSegments.passedShareOfLife(timeMs(cache.unwrittenSlot(0))));
-        }
-        return !needsWrite();
-    }
-
-    private boolean dropObsolete() {
-        load();
-        long firstReadMs = storeSegments.firstReadableMs();
-        IntPredicate isNeeded = slot -> {
-            long timeMs = timeMs(slot);
-            // A change must replace what the backend has, even if it is a deletion or has expired.
-            return (cache.valueLength(slot) >= 0 && timeMs >= firstReadMs)
-                    || (cache.isUnwritten(slot) && written.mayContain(timeMs));
-        };
-        synchronized (lock()) {
-            clearSorted();
-            objects.clear();
-            return cache.retain(isNeeded, limit.maxRetainedBytes(), limit.bytes());
-        }
-    }
-
-    long unwrittenBytes() {
-        return cache.unwrittenBytes();
+        return writeBack.isFull();
     }
 
     /** Returns an empty buffer for a restore of this store. */
@@ -778,108 +491,7 @@ public final class RawStore {
         return new RestoredEntries(index, limit);
     }
 
-    private long versionBytes() {
-        return versionChanges == null ? 0 : versionChanges.sizeBytes();
-    }
-
-    /** Lets the cache borrow memory, or return it. */
-    void adaptLimit() {
-        limit.adapt(cache.sizeBytes(), cache.count());
-    }
-
-    /**
-     * Adds all changes that are not in the backend yet to a write. All of them must have been committed, because the
-     * backend must not be ahead of the changelog.
-     */
-    void writeTo(StateWrite write) {
-        if (cache.dirtyCount() > 0) {
-            throw new IllegalStateException(
-                    "Expected store " + name() + " to have no uncommitted changes, but found " + cache.dirtyCount());
-        }
-        byte[] below = deletedBelow;
-        // The range deletion removes the entries below its bound.
-        long[] slots = KeyOrder.ofUnwritten(
-                cache,
-                slot -> (below == null || !isBelow(below, slot))
-                        && (cache.valueLength(slot) >= 0 || written.mayContain(timeMs(slot))));
-        for (long sorted : slots) {
-            written.onWrite(timeMs((int) sorted));
-            cache.addTo(write, index, (int) sorted);
-        }
-        if (below != null) {
-            write.deleteRange(index, NO_BYTES, below);
-        }
-    }
-
-    /**
-     * Passes all changes to the external store and empties the cache, because that store may evict or change entries.
-     */
-    void writeThrough() {
-        if (external != null) {
-            for (int i = 0; i < cache.dirtyCount(); i++) {
-                int slot = cache.dirtySlot(i);
-                external.put(cache.key(slot), cache.valueLength(slot) < 0 ? null : cache.value(slot));
-            }
-            synchronized (lock()) {
-                cache.clear();
-                clearSorted();
-            }
-        }
-    }
-
-    private boolean isBelow(byte[] bound, int slot) {
-        int at = cache.keyAt(slot);
-        return Arrays.compareUnsigned(cache.arena(), at, at + cache.keyLength(slot), bound, 0, bound.length) < 0;
-    }
-
-    /** Called when the changelog contains all changes. */
-    void onCommitted() {
-        load();
-        objects.writePending();
-        cache.clearDirty();
-        deletionHeaders.clear();
-        clearVersionChanges();
-    }
-
-    private void clearVersionChanges() {
-        if (versionChanges != null) {
-            versionChanges.clear();
-        }
-    }
-
-    /** Called when the backend contains all changes. */
-    void onWritten() {
-        synchronized (lock()) {
-            cache.clearUnwritten();
-            clearSorted();
-        }
-        deletedBelow = null;
-        storeSegments.onWritten();
-        limit.onWritten();
-        if (needsWrite()) {
-            objects.clear();
-            cache.trim(limit.bytes());
-        }
-    }
-
-    boolean hasUncommitted() {
-        return cache.dirtyCount() > 0 || (external != null && external.changes().count() > 0);
-    }
-
-    /** Called before a restore writes to the backend, which the cache does not notice. */
-    void onRestoring() {
-        written.reset();
-    }
-
-    void clear() {
-        objects.clear();
-        cache.clear();
-        clearVersionChanges();
-        clearSorted();
-        deletedBelow = null;
-        storeSegments.reset();
-        if (expiry != null) {
-            expiry.reset();
-        }
+    WriteBack writeBack() {
+        return writeBack;
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * by key and window start.
  *
  * <p>Owned by the task's thread. Windows before the retention time are not returned, even if they have not been deleted
- * yet. A put into an expired segment is ignored. {@link RawStore#keepExpired} postpones both.
+ * yet. A put into an expired segment is ignored. {@link StoreTime#keepExpired} postpones both.
  *
  * <pre>{@code
  * windows.put(key, startMs, value);

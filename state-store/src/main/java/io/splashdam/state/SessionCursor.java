@@ -48,7 +48,7 @@ public final class SessionCursor extends SegmentCursor {
         } else {
             to = ByteBuffer.allocate(PREFIX_BYTES).putLong(segment + 1).array();
         }
-        return store.range(from.array(), to, isOneKey ? fromKey : null);
+        return store.reader().range(from.array(), to, isOneKey ? fromKey : null);
     }
 
     /** Returns the start of the session in milliseconds since 1970. */

@@ -33,6 +33,7 @@ public final class StateStores implements AutoCloseable {
 
     private final StateBackend backend;
     private final List<RawStore> stores;
+    private final List<WriteBack> writeBacks = new ArrayList<>();
 
     /** The changelog positions of committed changes that are not in the backend yet, by store. */
     private final Map<String, Long> positions = new HashMap<>();
@@ -55,6 +56,7 @@ public final class StateStores implements AutoCloseable {
             stores.add(new RawStore(spec, stores.size(), backend, cache.share(specs.size(), 0)));
         }
         for (RawStore store : stores) {
+            writeBacks.add(store.writeBack());
             ExternalStore external = store.external();
             if (external != null) {
                 externals.put(store.name(), external);
@@ -125,7 +127,7 @@ public final class StateStores implements AutoCloseable {
      */
     public void writeThrough() {
         if (hasExternal()) {
-            stores.forEach(RawStore::writeThrough);
+            writeBacks.forEach(WriteBack::writeThrough);
         }
     }
 
@@ -136,13 +138,13 @@ public final class StateStores implements AutoCloseable {
     public void onCommitBegun() {
         // Committed reads must not see the changes until the commit has succeeded.
         if (!allowsCommittedReads()) {
-            stores.forEach(RawStore::onCommitted);
+            writeBacks.forEach(WriteBack::onCommitted);
             isCommitting = true;
         }
     }
 
     private boolean hasUncommitted() {
-        return isCommitting || stores.stream().anyMatch(RawStore::hasUncommitted);
+        return isCommitting || writeBacks.stream().anyMatch(WriteBack::hasUncommitted);
     }
 
     /** Commits like {@link #commit(Map, long)}, but without a time. */
@@ -158,11 +160,11 @@ public final class StateStores implements AutoCloseable {
      * @param nowMs the time at which the stores were in sync with their changelogs, or {@link StateBackend#NO_TIME}
      */
     public void commit(Map<String, Long> moved, long nowMs) {
-        stores.forEach(RawStore::adaptLimit);
-        List<RawStore> full = stores.stream().filter(RawStore::needsWrite).toList();
+        writeBacks.forEach(WriteBack::adaptLimit);
+        List<WriteBack> full = writeBacks.stream().filter(WriteBack::needsWrite).toList();
         if (!isCommitting) {
             writeThrough();
-            stores.forEach(RawStore::onCommitted);
+            writeBacks.forEach(WriteBack::onCommitted);
         }
         isCommitting = false;
         positions.putAll(moved);
@@ -171,14 +173,14 @@ public final class StateStores implements AutoCloseable {
             external.onCommitted(next == null ? external.position() : next, nowMs);
         });
         committedMs = nowMs;
-        if (!full.isEmpty() && !hasUncommitted() && !full.stream().allMatch(RawStore::avoidWrite)) {
+        if (!full.isEmpty() && !hasUncommitted() && !full.stream().allMatch(WriteBack::avoidWrite)) {
             write(nowMs);
         }
     }
 
     /** Returns the size on the heap of the entries that {@link #write} would write. */
     public long unwrittenBytes() {
-        return stores.stream().mapToLong(RawStore::unwrittenBytes).sum();
+        return writeBacks.stream().mapToLong(WriteBack::unwrittenBytes).sum();
     }
 
     /** Writes the changes like {@link #write(long)}, with the time of the last commit. */
@@ -192,9 +194,7 @@ public final class StateStores implements AutoCloseable {
      */
     public void write(long nowMs) {
         StateWrite write = backend.write();
-        for (RawStore store : stores) {
-            store.writeTo(write);
-        }
+        writeBacks.forEach(each -> each.writeTo(write));
         for (int i = 0; i < stores.size(); i++) {
             Long moved = positions.get(stores.get(i).name());
             if (moved != null) {
@@ -206,7 +206,7 @@ public final class StateStores implements AutoCloseable {
         }
         write.apply();
         positions.clear();
-        stores.forEach(RawStore::onWritten);
+        writeBacks.forEach(WriteBack::onWritten);
         if (hasExternal() && !hasUncommitted()) {
             externals.values().forEach(ExternalStore::flush);
         }
@@ -253,7 +253,7 @@ public final class StateStores implements AutoCloseable {
 
     /** Begins a write that restores entries directly in the backend. There may be no uncommitted changes. */
     public StateWrite restoreWrite() {
-        stores.forEach(RawStore::onRestoring);
+        writeBacks.forEach(WriteBack::onRestoring);
         return backend.write();
     }
 
@@ -262,14 +262,14 @@ public final class StateStores implements AutoCloseable {
      * Used for stores whose entries are not restored one by one.
      */
     public void addRestored(String store, StateWrite write) {
-        RawStore filled = stores.get(indexOf(store));
+        WriteBack filled = writeBacks.get(indexOf(store));
         filled.onCommitted();
         filled.writeTo(write);
     }
 
     /** Called when the entries that {@link #addRestored} added have been written. */
     public void onRestored(String store) {
-        stores.get(indexOf(store)).onWritten();
+        writeBacks.get(indexOf(store)).onWritten();
     }
 
     /**
@@ -294,7 +294,7 @@ public final class StateStores implements AutoCloseable {
     public synchronized void discard(String store) {
         int index = indexOf(store);
         backend.discard(index);
-        stores.get(index).clear();
+        writeBacks.get(index).clear();
         positions.remove(store);
     }
 

@@ -157,7 +157,7 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
             if (begin != null && to != null && Arrays.compareUnsigned(begin, to) >= 0) {
                 return page(null);
             }
-            byte[] end = store.endOfPage(begin, to, maxEntries);
+            byte[] end = store.reader().endOfPage(begin, to, maxEntries);
             try (StateCursor cursor = store.range(begin, end)) {
                 byte[] next = fill(cursor::next, cursor::key, cursor::value);
                 return page(next != null || end == to ? next : end);
@@ -170,7 +170,7 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
             if (first != null && end != null && Arrays.compareUnsigned(first, end) >= 0) {
                 return page(null);
             }
-            byte[] begin = store.startOfPage(first, end, maxEntries);
+            byte[] begin = store.reader().startOfPage(first, end, maxEntries);
             byte[] last = null;
             try (StateCursor cursor = store.reverseRange(begin, end)) {
                 while (cursor.next()) {

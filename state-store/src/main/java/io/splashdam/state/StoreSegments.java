@@ -72,13 +72,13 @@ final class StoreSegments {
         usesWatermarks = true;
     }
 
-    /** Implements {@link RawStore#keepRestored}. */
+    /** Implements {@link StoreTime#keepRestored}. */
     void keepRestored() {
         reset();
         isTimeGuessed = false;
     }
 
-    /** Implements {@link RawStore#keepExpired}. */
+    /** Implements {@link StoreTime#keepExpired}. */
     void keepExpired() {
         reset();
         expired = new ExpiredSegments(store.maxUncommittedBytes());
@@ -136,7 +136,7 @@ final class StoreSegments {
         if (usesWatermarks) {
             restore();
         } else {
-            advance(store.timeOf(timeMs));
+            advance(store.time().timeOf(timeMs));
         }
         long segment = timeMs / shape.segmentMs();
         if (segment < firstKept) {
@@ -180,7 +180,7 @@ final class StoreSegments {
     private void deleteBefore(long segment) {
         if (segment > firstKept) {
             firstKept = segment;
-            store.deleteBelow(prefix(segment));
+            store.writeBack().deleteBelow(prefix(segment));
         }
     }
 
@@ -294,11 +294,11 @@ final class StoreSegments {
         // A record with the timestamp of the watermark may still need the entry at this limit.
         // So may one that extends a session, for which Kafka Streams relies on its cache.
         boolean isLimitKept =
-                usesWatermarks || keepsLimit || (store.hasClock() && shape.kind() == StoreShape.Kind.SESSION);
+                usesWatermarks || keepsLimit || (store.time().hasClock() && shape.kind() == StoreShape.Kind.SESSION);
         return isLimitKept ? minMs : minMs + 1;
     }
 
-    /** Implements {@link RawStore#addKeptTime}. */
+    /** Implements {@link StoreTime#addKeptTime}. */
     void addKeptTime(LongSupplier timeMs) {
         keptTimesMs.add(timeMs);
     }
@@ -412,7 +412,7 @@ final class StoreSegments {
         } else if (usesWatermarks) {
             streamTimeMs = time(WATERMARK);
         } else {
-            long lastMs = last < 0 || !isTimeGuessed ? UNKNOWN_MS : store.timeOf(last * shape.segmentMs());
+            long lastMs = last < 0 || !isTimeGuessed ? UNKNOWN_MS : store.time().timeOf(last * shape.segmentMs());
             // The watermark is present if an earlier run closed the last windows at the end of its input.
             streamTimeMs = Math.max(lastMs, time(WATERMARK));
         }

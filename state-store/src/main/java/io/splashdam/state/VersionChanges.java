@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class VersionChanges {
     /**
      * The header of a change that has not advanced the store to its timestamp, because of the store's {@linkplain
-     * RawStore#setClock clock}. It has the time of the store in milliseconds, as text.
+     * StoreTime#setClock clock}. It has the time of the store in milliseconds, as text.
      */
     public static final String STREAM_TIME = "splashdam.stream.time";
 

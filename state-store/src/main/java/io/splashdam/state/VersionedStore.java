@@ -122,7 +122,7 @@ public final class VersionedStore {
         long validToMs;
         // A version is moved between entries, and a query must find it exactly once.
         synchronized (store.lock()) {
-            advance(store.timeOf(timeMs));
+            advance(store.time().timeOf(timeMs));
             validToMs = insert(key, keyAt, keyLength, timeMs, value, valueAt, valueLength);
         }
         VersionChanges changes = store.versionChanges();

@@ -31,7 +31,7 @@ public final class WindowCursor extends SegmentCursor {
         if (isOneKey && toKey != null) {
             to = toMs == Long.MAX_VALUE ? after(bound(segment, toKey, toMs, true)) : bound(segment, toKey, toMs + 1, true);
         }
-        return store.range(
+        return store.reader().range(
                 from,
                 to == null
                         ? ByteBuffer.allocate(PREFIX_BYTES).putLong(segment + 1).array()

@@ -198,7 +198,7 @@ class CachedObjectsTest {
     void expiredWindowsAreDeletedAtTheSameRecordAsWithBytes() {
         StoreSpec spec = new StoreSpec("rows", ValueLayout.PLAIN, true, StoreShape.window(500, false));
         List<StateStores> both = List.of(open(spec, 100_000), open(spec, 100_000));
-        both.forEach(stores -> stores.store("rows").keepExpired());
+        both.forEach(stores -> stores.store("rows").time().keepExpired());
         List<List<Boolean>> isDeleted = List.of(new ArrayList<>(), new ArrayList<>());
 
         for (int i = 0; i < 6_000; i++) {
@@ -212,7 +212,7 @@ class CachedObjectsTest {
                 } else {
                     store.putObject(slot, 0, value, text);
                 }
-                isDeleted.get(side).add(store.hasDeleted(0));
+                isDeleted.get(side).add(store.time().hasDeleted(0));
             }
         }
 

@@ -19,7 +19,7 @@ class ExpiredSegmentsTest {
     private static StateStores open(StateBackend backend) {
         StoreSpec spec = new StoreSpec("windows", ValueLayout.PLAIN, true, StoreShape.window(500, false));
         StateStores stores = new StateStores(List.of(spec), backend, CACHE_BYTES);
-        stores.store("windows").keepExpired();
+        stores.store("windows").time().keepExpired();
         return stores;
     }
 
@@ -83,7 +83,7 @@ class ExpiredSegmentsTest {
     void replacedSessionsDoNotCountAsGrowth() {
         StoreSpec spec = new StoreSpec("sessions", ValueLayout.PLAIN, true, StoreShape.session(2 * MINUTE_MS));
         RawStore store = new StateStores(List.of(spec), new MemoryBackend(1), CACHE_BYTES).store("sessions");
-        store.keepExpired();
+        store.time().keepExpired();
         RawSessionStore sessions = new RawSessionStore(store);
         sessions.put(KEY, 0, 0, VALUE);
         for (int minute = 10; minute < 1000; minute++) {

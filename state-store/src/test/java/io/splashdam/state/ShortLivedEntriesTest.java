@@ -57,7 +57,7 @@ class ShortLivedEntriesTest {
     @Test
     void withAKeptTimeOnlyTheRetainedWindowsHaveToFit() {
         StateStores stores = open(WINDOWS, CacheSize.fixed(OWN_BYTES));
-        stores.store("s").addKeptTime(stores.store("s")::streamTimeMs);
+        stores.store("s").time().addKeptTime(stores.store("s").time()::streamTimeMs);
 
         fill(stores, 1_000_000);
 
@@ -68,8 +68,8 @@ class ShortLivedEntriesTest {
     void windowsStayUntilTheyHaveExpiredForTheOperatorThatIsFurthestBehind() {
         StateStores stores = open(WINDOWS, CacheSize.fixed(OWN_BYTES));
         RawStore store = stores.store("s");
-        store.addKeptTime(store::streamTimeMs);
-        store.addKeptTime(() -> 20_001);
+        store.time().addKeptTime(store.time()::streamTimeMs);
+        store.time().addKeptTime(() -> 20_001);
 
         fill(stores, 50_000);
 
@@ -82,8 +82,8 @@ class ShortLivedEntriesTest {
     void aStoreThatKeepsExpiredWindowsDoesNotDropThem() {
         StateStores stores = open(WINDOWS, CacheSize.fixed(OWN_BYTES));
         RawStore store = stores.store("s");
-        store.keepExpired();
-        store.addKeptTime(store::streamTimeMs);
+        store.time().keepExpired();
+        store.time().addKeptTime(store.time()::streamTimeMs);
 
         fill(stores, 50_000);
 
@@ -106,7 +106,7 @@ class ShortLivedEntriesTest {
         // The limit of the unwritten entries is reached while there is still room for objects.
         StateStores stores = open(WINDOWS, new CacheSize(100 * OWN_BYTES, OWN_BYTES / 4, null));
         RawStore store = stores.store("s");
-        store.addKeptTime(store::streamTimeMs);
+        store.time().addKeptTime(store.time()::streamTimeMs);
         RawWindowStore windows = new RawWindowStore(store);
 
         for (long timeMs = 0; timeMs < 100_000; timeMs += 200) {
@@ -139,7 +139,7 @@ class ShortLivedEntriesTest {
                 RawWindowStore store = new RawWindowStore(stores.store("s"));
                 store.keepIndex(10_000);
                 if (isTimeKept) {
-                    store.entries().addKeptTime(store::streamTimeMs);
+                    store.entries().time().addKeptTime(store::streamTimeMs);
                     store.advance(timeMs);
                 }
                 walk.rolledBack(store);
@@ -164,7 +164,7 @@ class ShortLivedEntriesTest {
                 RawSessionStore store = new RawSessionStore(stores.store("s"));
                 store.keepIndex(10_000);
                 if (isTimeKept) {
-                    store.entries().addKeptTime(store::streamTimeMs);
+                    store.entries().time().addKeptTime(store::streamTimeMs);
                     store.advance(timeMs);
                 }
                 walk.rolledBack(store);

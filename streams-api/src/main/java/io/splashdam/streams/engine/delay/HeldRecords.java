@@ -183,7 +183,7 @@ final class HeldRecords {
         int records = 0;
         long bytes = 0;
         for (byte[] begin = rest, end = null; end != MARK; begin = end) {
-            end = store.endOfPage(begin, MARK, PAGE_RECORDS);
+            end = store.reader().endOfPage(begin, MARK, PAGE_RECORDS);
             try (StateCursor cursor = store.range(begin, end)) {
                 while (cursor.next()) {
                     long dueMs = ByteBuffer.wrap(cursor.key()).getLong();

@@ -317,7 +317,7 @@ public final class TaskBuilder {
                     .filter(name ->
                             part.stores().stream().anyMatch(spec -> spec.name().equals(name)))
                     .forEach(name ->
-                            stores.store(name).setClock(taskProgress.clock().of(node.name())::timeOf));
+                            stores.store(name).time().setClock(taskProgress.clock().of(node.name())::timeOf));
         }
         if (environment.order().isBackfill() && closesByTime(node)) {
             taskProgress.clock().of(node.name()).stop(taskProgress.operatorTimes());

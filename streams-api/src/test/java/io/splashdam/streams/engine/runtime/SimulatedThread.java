@@ -228,7 +228,7 @@ public final class SimulatedThread {
         StateStores opened = stores.open(part, partition, stores.cacheSize(1));
         if (opened != null) {
             // Stores with a clock give sessions and outer joins the exact limits that they have in an ordered task.
-            opened.all().forEach(store -> store.setClock(timestampMs -> timestampMs));
+            opened.all().forEach(store -> store.time().setClock(timestampMs -> timestampMs));
         }
         return new TaskBuilder(topology, part, partition, environment).build(opened);
     }

@@ -63,7 +63,7 @@ public final class JoinBuffer implements Operator {
             store.useWatermarks();
         }
         taskProgress.keepTime(side.store(), store::streamTimeMs, store::advance);
-        store.entries().addKeptTime(store::streamTimeMs);
+        store.entries().time().addKeptTime(store::streamTimeMs);
         this.keySerde = context.keyCodec(side.store(), side.keySerde());
         this.valueSerde = context.valueCodec(side.store(), side.valueSerde());
     }

@@ -85,7 +85,7 @@ public final class StreamStreamJoin implements Operator {
         boolean isExact(TaskProgress progress, RawWindowStore ofAnySide) {
             return isLateKept
                     || progress.usesWatermarks()
-                    || ofAnySide.entries().hasClock();
+                    || ofAnySide.entries().time().hasClock();
         }
 
         /** Returns for how long before a record of this side its partners can occur. */

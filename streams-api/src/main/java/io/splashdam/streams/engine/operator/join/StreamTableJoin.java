@@ -58,7 +58,7 @@ public final class StreamTableJoin implements Operator {
                 keyOf == null ? table.stores().stream().map(context::store).toList() : List.of();
         this.early = new EarlyRecords(stores, drops);
         this.histories = stores.stream()
-                .filter(store -> store.hasClock() && store.spec().shape().kind() == StoreShape.Kind.VERSIONED)
+                .filter(store -> store.time().hasClock() && store.spec().shape().kind() == StoreShape.Kind.VERSIONED)
                 .map(VersionedStore::new)
                 .toList();
         this.keyOf = keyOf;

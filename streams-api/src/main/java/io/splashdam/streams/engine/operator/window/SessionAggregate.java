@@ -84,7 +84,7 @@ public final class SessionAggregate implements Operator {
             store.useWatermarks();
         }
         taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::resume);
-        table.store().addKeptTime(() -> streamTimeMs);
+        table.store().time().addKeptTime(() -> streamTimeMs);
         this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
         table.declareHeld(clock, store::latestEndMs, () -> streamTimeMs - graceMs - gapMs);
     }
@@ -149,7 +149,7 @@ public final class SessionAggregate implements Operator {
             startMs = Math.min(startMs, session.startMs());
             endMs = Math.max(endMs, session.endMs());
         }
-        if (endMs < closedBeforeMs || table.store().hasDeleted(endMs)) {
+        if (endMs < closedBeforeMs || table.store().time().hasDeleted(endMs)) {
             late.addMissedWindow(startMs, endMs);
             late.finishRecord(in, false, closedBeforeMs, streamTimeMs);
             return;

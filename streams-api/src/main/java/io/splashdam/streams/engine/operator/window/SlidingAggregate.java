@@ -126,7 +126,7 @@ public final class SlidingAggregate implements Operator {
 
     private void aggregate(Row in) {
         if (timestampMs + 1 + differenceMs <= closedBeforeMs
-                || table.store().hasDeleted(Math.max(0, timestampMs - differenceMs))) {
+                || table.store().time().hasDeleted(Math.max(0, timestampMs - differenceMs))) {
             late.addMissedWindow(timestampMs - differenceMs, timestampMs);
             late.finishRecord(in, false, closedBeforeMs, streamTimeMs);
             return;

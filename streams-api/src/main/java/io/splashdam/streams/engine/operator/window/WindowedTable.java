@@ -92,12 +92,12 @@ final class WindowedTable {
         }
         // Expired sessions would be merged until the next restart. Expired windows only help a lagging stream of a
         // cogroup.
-        boolean isExact = store.hasClock() && store.spec().shape().kind() == StoreShape.Kind.SESSION;
+        boolean isExact = store.time().hasClock() && store.spec().shape().kind() == StoreShape.Kind.SESSION;
         this.mayKeepExpired = changes.requirements().hasCache(context) && spec.isCached() && !isExact;
         if (!isOnClose) {
             keepExpired();
-        } else if (store.hasClock()) {
-            store.keepRestored();
+        } else if (store.time().hasClock()) {
+            store.time().keepRestored();
         }
         StoreShape shape = store.spec().shape();
         this.keyFrontBytes = shape.prefixBytes();
@@ -108,7 +108,7 @@ final class WindowedTable {
     /** Keeps expired windows if the store has a cache (ADR 66). Of the final results, only time windows have one. */
     void keepExpired() {
         if (mayKeepExpired) {
-            store.keepExpired();
+            store.time().keepExpired();
         }
     }
 
@@ -136,7 +136,7 @@ final class WindowedTable {
      * @param openMs for how long a window stays open after the time in its key
      */
     long nextClosingMs(long streamTimeMs, long openMs) {
-        long endMs = isOnClose ? store.endOfOlderSegmentMs(Math.max(0, streamTimeMs - openMs)) : -1;
+        long endMs = isOnClose ? store.time().endOfOlderSegmentMs(Math.max(0, streamTimeMs - openMs)) : -1;
         return endMs < 0 || endMs + openMs < 0 ? Long.MAX_VALUE : endMs + openMs;
     }
 
