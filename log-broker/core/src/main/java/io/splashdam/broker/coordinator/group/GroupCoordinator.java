@@ -5,6 +5,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
 import io.splashdam.broker.config.GroupConfig;
 import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.Coordinator;
 import io.splashdam.broker.coordinator.CoordinatorRuntime;
 import io.splashdam.broker.coordinator.CoordinatorRuntimeConfig;
 import io.splashdam.broker.coordinator.Decision;
@@ -12,9 +13,7 @@ import io.splashdam.broker.coordinator.GroupListener;
 import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.RecordString;
 import io.splashdam.broker.coordinator.RequestSize;
-import io.splashdam.broker.coordinator.ShardLog;
 import io.splashdam.broker.coordinator.ShardPartitioner;
-import io.splashdam.broker.coordinator.ShardThread;
 import io.splashdam.broker.coordinator.SwapFile;
 import io.splashdam.broker.coordinator.TransactionWrite;
 import io.splashdam.broker.coordinator.group.classic.HeartbeatRequest;
@@ -40,14 +39,12 @@ import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
 import io.splashdam.broker.coordinator.group.streams.StreamsRequestCheck;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.limit.Owner;
-import io.splashdam.broker.supervision.Supervised;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Manages consumer groups and their committed offsets, for the partitions of {@code __consumer_offsets} that this
@@ -62,7 +59,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The caller must check authorization and whether the topics exist.
  */
-public final class GroupCoordinator implements AutoCloseable {
+public final class GroupCoordinator extends Coordinator {
+    private static final String THREAD_NAME = "group-coordinator";
+
     /** The length of the hyphen and UUID that are appended to a client id or instance id to create a member id. */
     private static final int MEMBER_ID_SUFFIX_BYTES = 37;
 
@@ -73,7 +72,6 @@ public final class GroupCoordinator implements AutoCloseable {
     private final GroupSwap swap;
     private final GroupAdmin admin;
     private final Owner owner;
-    private @Nullable ShardThread thread;
 
     /**
      * Creates a coordinator. It does nothing until {@link #start} or {@link #doWork} is called.
@@ -92,6 +90,7 @@ public final class GroupCoordinator implements AutoCloseable {
             Supplier<ClusterImage> images,
             Budgets budgets,
             SwapFile swapFile) {
+        super(THREAD_NAME);
         CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(
                 config.pendingMaxBytes(), maxBatchBytes, CoordinatorRuntimeConfig.RELOAD_BACKOFF_MS);
         this.config = config.consumer();
@@ -113,6 +112,7 @@ public final class GroupCoordinator implements AutoCloseable {
             GroupSwap swap,
             ConsumerGroupConfig config,
             Owner owner) {
+        super(THREAD_NAME);
         this.owner = owner;
         this.runtime = runtime;
         this.partitioner = partitioner;
@@ -139,69 +139,14 @@ public final class GroupCoordinator implements AutoCloseable {
 
     // ---- lifecycle
 
-    /** Makes this broker the coordinator for a partition. See {@link CoordinatorRuntime#elect}. */
-    public void elect(int partition, int leaderEpoch, ShardLog log) {
-        runtime.elect(partition, leaderEpoch, log);
+    @Override
+    protected CoordinatorRuntime<?> runtime() {
+        return runtime;
     }
 
-    /** Gives up a partition. See {@link CoordinatorRuntime#resign}. */
-    public void resign(int partition) {
-        runtime.resign(partition);
-    }
-
-    /** Starts the thread that loads the groups from the log and handles requests, and returns it. */
-    public Supervised start(Supplier<ClockReading> clock) {
-        ShardThread started = new ShardThread("group-coordinator", runtime, clock);
-        thread = started;
-        started.start();
-        return started;
-    }
-
-    /**
-     * Runs one step on the caller's thread, for simulations that do not call {@link #start}. Returns the number of
-     * things done.
-     */
-    public int doWork(ClockReading now) {
-        return runtime.doWork(now);
-    }
-
-    /** Returns the monotonic time at which {@link #doWork} must be called next for a timer. */
-    public long nextDeadlineMs() {
-        return runtime.nextDeadlineMs();
-    }
-
-    /** Returns whether all groups were loaded from the log. */
-    public boolean isLoaded() {
-        return runtime.isLoaded();
-    }
-
-    /** Runs a task, which must not block, when the requests that are queued now have been decided. */
-    public void afterQueuedRequests(Runnable task) {
-        runtime.afterQueuedRequests(task);
-    }
-
-    /** Returns the size in bytes of all waiting requests. {@code group.coordinator.pending.max.bytes} limits it. */
-    public long pendingBytes() {
-        return runtime.pendingBytes();
-    }
-
-    /**
-     * Returns how often a shard threw an exception and was reloaded from the log. Any value other than 0 indicates a
-     * bug.
-     */
-    public long unexpectedErrors() {
-        return runtime.unexpectedErrors();
-    }
-
-    /** Stops the coordinator. Waiting requests fail. Blocks until the coordinator's thread has ended. */
     @Override
     public void close() {
-        ShardThread started = thread;
-        if (started == null) {
-            runtime.close();
-        } else {
-            started.close();
-        }
+        super.close();
         swap.close();
     }
 

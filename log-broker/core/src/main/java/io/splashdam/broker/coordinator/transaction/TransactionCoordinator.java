@@ -3,19 +3,16 @@ package io.splashdam.broker.coordinator.transaction;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.TransactionConfig;
-import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.Coordinator;
 import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.CoordinatorRuntime;
 import io.splashdam.broker.coordinator.CoordinatorRuntimeConfig;
 import io.splashdam.broker.coordinator.Decision;
 import io.splashdam.broker.coordinator.Effect;
 import io.splashdam.broker.coordinator.RecordString;
-import io.splashdam.broker.coordinator.ShardLog;
 import io.splashdam.broker.coordinator.ShardPartitioner;
 import io.splashdam.broker.coordinator.ShardTerm;
-import io.splashdam.broker.coordinator.ShardThread;
 import io.splashdam.broker.limit.Budget;
-import io.splashdam.broker.supervision.Supervised;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +24,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Implements the transaction coordinator, for the partitions of {@code __transaction_state} that this broker leads.
@@ -40,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>To write within a transaction, call {@link #add} or {@link #verify} and publish the records in the callback. It
  * runs before any marker of the transaction is written, so these records precede the marker.
  */
-public final class TransactionCoordinator implements AutoCloseable {
+public final class TransactionCoordinator extends Coordinator {
     private static final int REQUEST_BYTES = 256;
 
     private final TransactionConfig config;
@@ -54,8 +50,6 @@ public final class TransactionCoordinator implements AutoCloseable {
 
     /** The embedded producers by transactional id. */
     private final Map<String, EmbeddedProducer> embedded = new ConcurrentHashMap<>();
-
-    private @Nullable ShardThread thread;
 
     /**
      * Creates a coordinator. It does nothing until {@link #start} or {@link #doWork} is called.
@@ -73,6 +67,7 @@ public final class TransactionCoordinator implements AutoCloseable {
             BooleanSupplier isVersion2,
             TransactionListener listener,
             Budget budget) {
+        super("splashdam-transactions");
         this.config = config;
         this.partitioner = partitioner;
         this.markers = markers;
@@ -87,71 +82,9 @@ public final class TransactionCoordinator implements AutoCloseable {
 
     // ---- lifecycle
 
-    /** Makes this broker the coordinator for a partition. See {@link CoordinatorRuntime#elect}. */
-    public void elect(int partition, int leaderEpoch, ShardLog log) {
-        runtime.elect(partition, leaderEpoch, log);
-    }
-
-    /** Gives up a partition. See {@link CoordinatorRuntime#resign}. */
-    public void resign(int partition) {
-        runtime.resign(partition);
-    }
-
-    /** Starts the thread that loads the transactions from the log and handles requests, and returns it. */
-    public Supervised start(Supplier<ClockReading> clock) {
-        ShardThread started = new ShardThread("splashdam-transactions", runtime, clock);
-        thread = started;
-        started.start();
-        return started;
-    }
-
-    /**
-     * Runs one step on the caller's thread, for simulations that do not call {@link #start}. Returns the number of
-     * things done.
-     */
-    public int doWork(ClockReading now) {
-        return runtime.doWork(now);
-    }
-
-    /** Returns the monotonic time at which {@link #doWork} must be called next for a timer. */
-    public long nextDeadlineMs() {
-        return runtime.nextDeadlineMs();
-    }
-
-    /** Returns whether all transactions were loaded from the log. */
-    public boolean isLoaded() {
-        return runtime.isLoaded();
-    }
-
-    /** Runs a task, which must not block, when the requests that are queued now have been decided. */
-    public void afterQueuedRequests(Runnable task) {
-        runtime.afterQueuedRequests(task);
-    }
-
-    /**
-     * Returns the size in bytes of all waiting requests. {@code transaction.coordinator.pending.max.bytes} limits it.
-     */
-    public long pendingBytes() {
-        return runtime.pendingBytes();
-    }
-
-    /**
-     * Returns how often a shard threw an exception and was reloaded from the log. Any value other than 0 indicates a
-     * bug.
-     */
-    public long unexpectedErrors() {
-        return runtime.unexpectedErrors();
-    }
-
-    /** Stops the coordinator. Waiting requests fail. Blocks until the coordinator's thread has ended. */
     @Override
-    public void close() {
-        ShardThread started = thread;
-        if (started == null) {
-            runtime.close();
-        } else {
-            started.close();
-        }
+    protected CoordinatorRuntime<?> runtime() {
+        return runtime;
     }
 
     /**
