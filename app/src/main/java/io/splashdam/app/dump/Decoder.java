@@ -1,6 +1,5 @@
 package io.splashdam.app.dump;
 
-import java.nio.BufferUnderflowException;
 import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,7 @@ enum Decoder {
     void decode(byte[] key, byte @Nullable [] value, Map<String, Object> fields) {
         try {
             read(key, value, fields);
-        } catch (BufferUnderflowException | IllegalArgumentException e) {
+        } catch (IllegalArgumentException e) {
             fields.put("unknown_key", HexFormat.of().formatHex(key));
             fields.put("unknown_value", value == null ? "null" : HexFormat.of().formatHex(value));
         }

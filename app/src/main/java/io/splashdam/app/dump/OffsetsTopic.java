@@ -1,5 +1,6 @@
 package io.splashdam.app.dump;
 
+import io.splashdam.broker.coordinator.SchemaReader;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,23 +42,23 @@ final class OffsetsTopic {
     private OffsetsTopic() {}
 
     static void read(byte[] key, byte @Nullable [] value, Map<String, Object> fields) {
-        var in = new SchemaBytes(key);
+        var in = new SchemaReader(key);
         int kind = in.int16();
         if (kind <= OFFSET_COMMIT && kind >= 0) {
             fields.put("kind", "offset");
-            fields.put("group", String.valueOf(in.string()));
-            fields.put("topic", String.valueOf(in.string()));
+            fields.put("group", String.valueOf(in.nullableString()));
+            fields.put("topic", String.valueOf(in.nullableString()));
             fields.put("partition", in.int32());
             readValue(value, fields, OffsetsTopic::offset);
         } else if (kind == GROUP_METADATA) {
             fields.put("kind", "classic group");
-            fields.put("group", String.valueOf(in.string()));
+            fields.put("group", String.valueOf(in.nullableString()));
             readValue(value, fields, OffsetsTopic::classicGroup);
         } else if (OF_GROUP.containsKey(kind) || OF_MEMBER.containsKey(kind)) {
             fields.put("kind", OF_GROUP.getOrDefault(kind, OF_MEMBER.getOrDefault(kind, "")));
-            fields.put("group", String.valueOf(in.string()));
+            fields.put("group", String.valueOf(in.nullableString()));
             if (OF_MEMBER.containsKey(kind)) {
-                fields.put(kind == 16 ? "expression" : "member", String.valueOf(in.string()));
+                fields.put(kind == 16 ? "expression" : "member", String.valueOf(in.nullableString()));
             }
             readValue(value, fields, (version, rest, into) -> newGroup(kind, rest, into));
         } else {
@@ -67,7 +68,7 @@ final class OffsetsTopic {
 
     /** Decodes the part of a value that follows its version. */
     private interface ValueReader {
-        void read(int version, SchemaBytes in, Map<String, Object> fields);
+        void read(int version, SchemaReader in, Map<String, Object> fields);
     }
 
     private static void readValue(byte @Nullable [] value, Map<String, Object> fields, ValueReader reader) {
@@ -75,13 +76,13 @@ final class OffsetsTopic {
             fields.put("deleted", true);
             return;
         }
-        var in = new SchemaBytes(value);
+        var in = new SchemaReader(value);
         int version = in.int16();
         fields.put("version", version);
         reader.read(version, in, fields);
     }
 
-    private static void offset(int version, SchemaBytes in, Map<String, Object> fields) {
+    private static void offset(int version, SchemaReader in, Map<String, Object> fields) {
         if (version > 4) {
             throw new IllegalArgumentException("unknown version " + version);
         }
@@ -90,54 +91,54 @@ final class OffsetsTopic {
             fields.put("leader_epoch", in.int32());
         }
         if (version >= 4) {
-            in.flexible();
+            in.useFlexibleFormat();
         }
-        fields.put("metadata", String.valueOf(in.string()));
+        fields.put("metadata", String.valueOf(in.nullableString()));
         fields.put("commit_timestamp", in.int64());
         if (version == 1) {
             fields.put("expire_timestamp", in.int64());
         }
     }
 
-    private static void classicGroup(int version, SchemaBytes in, Map<String, Object> fields) {
+    private static void classicGroup(int version, SchemaReader in, Map<String, Object> fields) {
         if (version > 4) {
             throw new IllegalArgumentException("unknown version " + version);
         }
         if (version >= 4) {
-            in.flexible();
+            in.useFlexibleFormat();
         }
-        fields.put("protocol_type", String.valueOf(in.string()));
+        fields.put("protocol_type", String.valueOf(in.nullableString()));
         fields.put("generation", in.int32());
-        fields.put("protocol", String.valueOf(in.string()));
-        fields.put("leader", String.valueOf(in.string()));
+        fields.put("protocol", String.valueOf(in.nullableString()));
+        fields.put("leader", String.valueOf(in.nullableString()));
         if (version >= 2) {
             fields.put("state_timestamp", in.int64());
         }
-        List<Map<String, Object>> members = in.array(() -> member(version, in));
+        List<Map<String, Object>> members = in.nullableArray(() -> member(version, in));
         fields.put("members", members);
     }
 
-    private static Map<String, Object> member(int version, SchemaBytes in) {
+    private static Map<String, Object> member(int version, SchemaReader in) {
         var member = new LinkedHashMap<String, Object>();
-        member.put("member", String.valueOf(in.string()));
+        member.put("member", String.valueOf(in.nullableString()));
         if (version >= 3) {
-            member.put("instance", String.valueOf(in.string()));
+            member.put("instance", String.valueOf(in.nullableString()));
         }
-        member.put("client_id", String.valueOf(in.string()));
-        member.put("host", String.valueOf(in.string()));
+        member.put("client_id", String.valueOf(in.nullableString()));
+        member.put("host", String.valueOf(in.nullableString()));
         if (version >= 1) {
             member.put("rebalance_timeout_ms", in.int32());
         }
         member.put("session_timeout_ms", in.int32());
-        in.skipBytes();
-        in.skipBytes();
+        in.nullableBytes();
+        in.nullableBytes();
         in.skipTags();
         return member;
     }
 
     /** Decodes the first fields of values of version 0, which are all flexible. */
-    private static void newGroup(int kind, SchemaBytes in, Map<String, Object> fields) {
-        in.flexible();
+    private static void newGroup(int kind, SchemaReader in, Map<String, Object> fields) {
+        in.useFlexibleFormat();
         switch (kind) {
             case 3, 11, 17 -> fields.put("epoch", in.int32());
             case 6, 12, 20 -> fields.put("assignment_epoch", in.int32());
@@ -147,11 +148,11 @@ final class OffsetsTopic {
                 fields.put("state", in.int8());
             }
             case 5 -> {
-                fields.put("instance", String.valueOf(in.string()));
-                fields.put("rack", String.valueOf(in.string()));
-                fields.put("client_id", String.valueOf(in.string()));
-                fields.put("host", String.valueOf(in.string()));
-                fields.put("topics", in.array(() -> String.valueOf(in.string())));
+                fields.put("instance", String.valueOf(in.nullableString()));
+                fields.put("rack", String.valueOf(in.nullableString()));
+                fields.put("client_id", String.valueOf(in.nullableString()));
+                fields.put("host", String.valueOf(in.nullableString()));
+                fields.put("topics", in.nullableArray(() -> String.valueOf(in.nullableString())));
             }
             default -> {}
         }

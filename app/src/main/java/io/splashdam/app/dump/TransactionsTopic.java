@@ -1,5 +1,6 @@
 package io.splashdam.app.dump;
 
+import io.splashdam.broker.coordinator.SchemaReader;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,42 +29,42 @@ final class TransactionsTopic {
     private TransactionsTopic() {}
 
     static void read(byte[] key, byte @Nullable [] value, Map<String, Object> fields) {
-        var in = new SchemaBytes(key);
+        var in = new SchemaReader(key);
         if (in.int16() != 0) {
             throw new IllegalArgumentException("unknown kind");
         }
-        fields.put("transactional_id", String.valueOf(in.string()));
+        fields.put("transactional_id", String.valueOf(in.nullableString()));
         if (value == null) {
             fields.put("deleted", true);
             return;
         }
-        readValue(new SchemaBytes(value), fields);
+        readValue(new SchemaReader(value), fields);
     }
 
-    private static void readValue(SchemaBytes in, Map<String, Object> fields) {
+    private static void readValue(SchemaReader in, Map<String, Object> fields) {
         int version = in.int16();
         if (version > 1) {
             throw new IllegalArgumentException("unknown version " + version);
         }
         fields.put("version", version);
         if (version == 1) {
-            in.flexible();
+            in.useFlexibleFormat();
         }
         fields.put("producer_id", in.int64());
         fields.put("producer_epoch", in.int16());
         fields.put("timeout_ms", in.int32());
         int status = in.int8();
         fields.put("status", status >= 0 && status < STATUS.size() ? STATUS.get(status) : "unknown " + status);
-        List<Map<String, Object>> partitions = in.array(() -> partitions(in));
+        List<Map<String, Object>> partitions = in.nullableArray(() -> partitions(in));
         fields.put("partitions", partitions);
         fields.put("last_update", in.int64());
         fields.put("start", in.int64());
     }
 
-    private static Map<String, Object> partitions(SchemaBytes in) {
+    private static Map<String, Object> partitions(SchemaReader in) {
         var partitions = new LinkedHashMap<String, Object>();
-        partitions.put("topic", String.valueOf(in.string()));
-        partitions.put("partitions", in.array(in::int32));
+        partitions.put("topic", String.valueOf(in.nullableString()));
+        partitions.put("partitions", in.nullableArray(in::int32));
         in.skipTags();
         return partitions;
     }

@@ -108,6 +108,16 @@ public final class SchemaReader {
         return elements;
     }
 
+    /** Reads an array like {@link #array}. Returns an empty list for null. */
+    public <T> List<T> nullableArray(Supplier<T> element) {
+        int start = in.position();
+        if ((isFlexible ? unsignedVarint() - 1 : int32()) < 0) {
+            return List.of();
+        }
+        in.position(start);
+        return array(element);
+    }
+
     /** Reads an array of structures. Calls {@code fields} to read each one, and skips its tagged fields. */
     public <T> List<T> structures(Supplier<T> fields) {
         return array(() -> {
