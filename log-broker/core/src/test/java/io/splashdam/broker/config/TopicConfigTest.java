@@ -11,6 +11,7 @@ import io.splashdam.broker.config.ConfigDescription.Synonym;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.TimestampType;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -98,7 +99,7 @@ class TopicConfigTest {
 
     @Test
     void aTopicWithoutSettingsHasTheDefaultsOfTheLog() {
-        assertThat(TopicConfig.defaults().toLogConfig()).isEqualTo(LogConfig.defaults());
+        assertThat(TopicConfig.defaults().toLogConfig()).isEqualTo(LogConfigBuilder.defaults());
     }
 
     @Test

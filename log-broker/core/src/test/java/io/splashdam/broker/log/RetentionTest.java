@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RetentionTest {
     @Test
     void retentionBySizeKeepsAtLeastTheConfiguredBytes() {
-        LogConfig config = LogConfig.defaults().withRetention(-1, 250, 0);
+        LogConfig config = LogConfigBuilder.fromDefaults().withRetention(-1, 250, 0).build();
         List<Retention.Candidate> rolled = List.of(
                 new Retention.Candidate(10, 100, false),
                 new Retention.Candidate(20, 100, false),
@@ -19,7 +19,7 @@ class RetentionTest {
 
     @Test
     void retentionByTimeStopsAtTheFirstSegmentThatHasNotExpired() {
-        LogConfig config = LogConfig.defaults().withRetention(5, -1, 0);
+        LogConfig config = LogConfigBuilder.fromDefaults().withRetention(5, -1, 0).build();
         List<Retention.Candidate> rolled = List.of(
                 new Retention.Candidate(10, 1, true),
                 new Retention.Candidate(20, 1, false),

@@ -3,7 +3,7 @@ package io.splashdam.broker.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.Batches;
@@ -97,7 +97,7 @@ class FullDiskRingTest {
     private static LogDirectory open(Disk disk) throws IOException {
         LogDirectory directory = LogDirectory.open(
                 disk, new LogDirectoryConfig(1, JOURNAL_BYTES), InstantSource.system(), new Random(1));
-        directory.recover(Map.of(ID, LogConfig.defaults().withSegmentBytes(10_000)), id -> false);
+        directory.recover(Map.of(ID, LogConfigBuilder.fromDefaults().withSegmentBytes(10_000).build()), id -> false);
         return directory;
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.Batches;
@@ -54,7 +55,7 @@ class RingTest {
         LogDirectory directory =
                 LogDirectory.open(disk, new LogDirectoryConfig(1, 1 << 20), InstantSource.system(), new Random(1));
         toClose.add(directory);
-        LogConfig config = LogConfig.defaults().withDurability(Durability.FSYNC);
+        LogConfig config = LogConfigBuilder.fromDefaults().withDurability(Durability.FSYNC).build();
         directory.recover(Map.of(ID, config, OTHER, config), id -> false);
         return directory;
     }

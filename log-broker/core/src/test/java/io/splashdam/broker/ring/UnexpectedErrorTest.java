@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.Batches;
@@ -42,8 +43,8 @@ class UnexpectedErrorTest {
     private static final TopicIdPartition ID = new TopicIdPartition(new UUID(1, 1), "t", 0);
     private static final TopicIdPartition OTHER = new TopicIdPartition(new UUID(1, 1), "t", 1);
     private static final Map<TopicIdPartition, LogConfig> LOGS = Map.of(
-            ID, LogConfig.defaults().withDurability(Durability.FSYNC),
-            OTHER, LogConfig.defaults().withDurability(Durability.FSYNC));
+            ID, LogConfigBuilder.fromDefaults().withDurability(Durability.FSYNC).build(),
+            OTHER, LogConfigBuilder.fromDefaults().withDurability(Durability.FSYNC).build());
     private static final RingLimits LIMITS = new RingLimits(64, 1 << 20, 256 << 10, 64 << 10, 4 << 10, 20);
 
     /** The first file of the journal. The checkpointer prepares the next one meanwhile. */

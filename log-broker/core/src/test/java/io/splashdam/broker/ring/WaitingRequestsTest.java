@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.log.Durability;
-import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.Batches;
@@ -52,7 +52,7 @@ class WaitingRequestsTest {
         directory = LogDirectory.open(
                 new FileDisk(path), new LogDirectoryConfig(1, 1 << 20), InstantSource.system(), new Random(1));
         // Without a force for each group, because the forces would take nearly all the time.
-        directory.recover(Map.of(ID, LogConfig.defaults().withDurability(Durability.OS)), id -> false);
+        directory.recover(Map.of(ID, LogConfigBuilder.fromDefaults().withDurability(Durability.OS).build()), id -> false);
         partition = new Partition(directory.log(ID.topicId(), 0), 0);
     }
 

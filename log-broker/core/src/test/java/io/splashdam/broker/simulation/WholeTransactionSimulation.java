@@ -23,6 +23,7 @@ import io.splashdam.broker.local.SimulatedTransactions;
 import io.splashdam.broker.local.TransactionalProducers;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
@@ -137,10 +138,10 @@ final class WholeTransactionSimulation {
     private void addTopic(String name, int count, boolean isOs) {
         UUID id = new UUID(1, random.nextLong());
         image = image.withTopic(new TopicImage(id, name, count, Map.of(), 0));
-        LogConfig topic = LogConfig.defaults()
+        LogConfig topic = LogConfigBuilder.fromDefaults()
                 .withDurability(isOs ? Durability.OS : Durability.FSYNC)
                 .withSegmentBytes(2_000 + random.nextInt(6_000))
-                .withIndexIntervalBytes(random.nextInt(1_000));
+                .withIndexIntervalBytes(random.nextInt(1_000)).build();
         for (int i = 0; i < count; i++) {
             expected.put(new TopicIdPartition(id, name, i), topic);
         }

@@ -6,6 +6,7 @@ import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.directory.LogCorrupter;
 import io.splashdam.broker.log.directory.LogFixture;
 import io.splashdam.broker.log.disk.FileDisk;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class LogCleaningTest {
     private static final LogConfig COMPACTED =
-            LogFixture.FSYNC.withCompaction(new CompactionConfig(0.1, 0, Long.MAX_VALUE, 1_000), false);
+            LogConfigBuilder.from(LogFixture.FSYNC).withCompaction(new CompactionConfig(0.1, 0, Long.MAX_VALUE, 1_000), false).build();
     private static final CleanerConfig MEMORY = new CleanerConfig(1 << 20, 4096);
     private static final long NOW_MS = 2_000_000;
 
@@ -155,7 +156,7 @@ class LogCleaningTest {
         clean(logFixture);
         Object first = firstFile();
         // This size is too small for merging the segment with another one.
-        logFixture.log.reconfigure(COMPACTED.withSegmentBytes(2000));
+        logFixture.log.reconfigure(LogConfigBuilder.from(COMPACTED).withSegmentBytes(2000).build());
 
         fill(logFixture, 30);
         LogCleaning cleaning = clean(logFixture);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.DiskFile;
@@ -34,7 +35,7 @@ class DamagedLogTest {
 
     @Test
     void aLargeFetchGetsTheBatchesBeforeTheDamage() throws IOException {
-        LogFixture node = new LogFixture(disk, LogConfig.defaults());
+        LogFixture node = new LogFixture(disk, LogConfigBuilder.defaults());
         int batchBytes = 0;
         for (int i = 0; i < 100; i++) {
             batchBytes = node.append(1, 100, 1_000).bytes();
@@ -63,7 +64,7 @@ class DamagedLogTest {
 
     @Test
     void retentionContinuesAlthoughTheAgeOfASegmentIsUnknown() throws IOException {
-        LogConfig config = LogFixture.FSYNC.withRetention(1_000, -1, 0);
+        LogConfig config = LogConfigBuilder.from(LogFixture.FSYNC).withRetention(1_000, -1, 0).build();
         LogFixture first = new LogFixture(disk, config);
         for (int i = 0; i < 4; i++) {
             // Each batch fills a segment.
@@ -79,7 +80,7 @@ class DamagedLogTest {
         assertThat(node.log.startOffset()).isEqualTo(2);
         assertThat(node.log.damage().offset()).isEqualTo(2);
 
-        node.log.reconfigure(config.withRetention(1_000, 3_000, 0));
+        node.log.reconfigure(LogConfigBuilder.from(config).withRetention(1_000, 3_000, 0).build());
         node.log.retention().maintain(10_000, 4);
 
         assertThat(node.log.startOffset()).isEqualTo(4);

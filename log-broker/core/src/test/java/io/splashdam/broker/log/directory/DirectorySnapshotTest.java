@@ -6,6 +6,7 @@ import io.splashdam.broker.backup.BackupFile;
 import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.cleaner.CleanerConfig;
 import io.splashdam.broker.log.cleaner.LogCleaner;
 import io.splashdam.broker.log.cleaner.LogCleaning;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that a copy of a snapshot can be opened, and contains the log as it was when the snapshot was taken. */
 class DirectorySnapshotTest {
     private static final LogConfig COMPACTED =
-            LogFixture.FSYNC.withCompaction(new CompactionConfig(0.1, 0, Long.MAX_VALUE, 1_000), false);
+            LogConfigBuilder.from(LogFixture.FSYNC).withCompaction(new CompactionConfig(0.1, 0, Long.MAX_VALUE, 1_000), false).build();
     private static final long NOW_MS = 2_000_000;
 
     @TempDir

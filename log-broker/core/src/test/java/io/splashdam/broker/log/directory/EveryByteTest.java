@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.disk.CorruptLogException;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogging.class)
 class EveryByteTest {
     private static final LogConfig CONFIG =
-            LogFixture.FSYNC.withSegmentBytes(330).withIndexIntervalBytes(100);
+            LogConfigBuilder.from(LogFixture.FSYNC).withSegmentBytes(330).withIndexIntervalBytes(100).build();
     private static final LogDirectoryConfig CLUSTER = LogFixture.SMALL.inCluster("cluster");
     private static final int BATCHES = 12;
 
@@ -153,7 +154,7 @@ class EveryByteTest {
     @Test
     void batchesAreVerifiedBeforeTheKernelSendsThem() throws IOException {
         Disk disk = new MemoryDisk();
-        LogFixture node = new LogFixture(disk, LogConfig.defaults());
+        LogFixture node = new LogFixture(disk, LogConfigBuilder.defaults());
         for (int i = 0; i < 9; i++) {
             // These records were not just written, and cross the parts in which they are verified.
             node.append(1, i == 4 ? 600_000 : 65_460, 1_000);

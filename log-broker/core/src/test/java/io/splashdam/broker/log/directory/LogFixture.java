@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
@@ -23,8 +24,8 @@ import java.util.UUID;
 /** A data directory with one log, for tests. */
 public final class LogFixture {
     public static final LogConfig FSYNC =
-            LogConfig.defaults().withSegmentBytes(4096).withIndexIntervalBytes(200);
-    public static final LogConfig OS = FSYNC.withDurability(Durability.OS);
+            LogConfigBuilder.fromDefaults().withSegmentBytes(4096).withIndexIntervalBytes(200).build();
+    public static final LogConfig OS = LogConfigBuilder.from(FSYNC).withDurability(Durability.OS).build();
     public static final LogDirectoryConfig SMALL = new LogDirectoryConfig(1, null, 256 * 1024, 4, 8 * 1024, 10, 4, 2);
     static final TopicIdPartition ID = new TopicIdPartition(new UUID(1, 2), "t", 0);
 

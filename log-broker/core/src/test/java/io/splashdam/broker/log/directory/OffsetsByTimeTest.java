@@ -6,6 +6,7 @@ import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.cleaner.CleanerConfig;
 import io.splashdam.broker.log.cleaner.LogCleaner;
@@ -34,7 +35,7 @@ class OffsetsByTimeTest {
     private static final int STEPS = 400;
     private static final int EPOCH = 3;
     private static final LogConfig COMPACTED =
-            LogFixture.FSYNC.withCompaction(new CompactionConfig(0.01, 0, Long.MAX_VALUE, 1_000), false);
+            LogConfigBuilder.from(LogFixture.FSYNC).withCompaction(new CompactionConfig(0.01, 0, Long.MAX_VALUE, 1_000), false).build();
 
     @TempDir
     Path root;

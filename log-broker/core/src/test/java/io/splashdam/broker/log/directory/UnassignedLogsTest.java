@@ -2,7 +2,7 @@ package io.splashdam.broker.log.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.LogRemoval.Reason;
 import io.splashdam.broker.log.PartitionMetadata;
@@ -30,7 +30,7 @@ class UnassignedLogsTest {
     void recoveryDeletesAnUnassignedLogButKeepsAnOperatorsCopy() throws IOException {
         try (LogDirectory directory = open()) {
             directory.recover(Map.of(), id -> true);
-            directory.create(new TopicIdPartition(new UUID(1, 1), "t", 0), LogConfig.defaults());
+            directory.create(new TopicIdPartition(new UUID(1, 1), "t", 0), LogConfigBuilder.defaults());
         }
         Path copy = Files.createDirectory(path.resolve("logs/t-0.bak")).resolve(PartitionMetadata.FILE);
         Files.copy(path.resolve("logs/t-0").resolve(PartitionMetadata.FILE), copy);
@@ -48,11 +48,11 @@ class UnassignedLogsTest {
     void logWithoutARecordedReasonIsSetAsideUntilItExpires() throws IOException {
         try (LogDirectory directory = open()) {
             directory.recover(Map.of(), id -> true);
-            directory.create(new TopicIdPartition(new UUID(1, 1), "unknown", 0), LogConfig.defaults());
-            directory.create(new TopicIdPartition(new UUID(1, 2), "replaced", 0), LogConfig.defaults());
-            directory.create(new TopicIdPartition(new UUID(1, 3), "deleted", 1), LogConfig.defaults());
+            directory.create(new TopicIdPartition(new UUID(1, 1), "unknown", 0), LogConfigBuilder.defaults());
+            directory.create(new TopicIdPartition(new UUID(1, 2), "replaced", 0), LogConfigBuilder.defaults());
+            directory.create(new TopicIdPartition(new UUID(1, 3), "deleted", 1), LogConfigBuilder.defaults());
         }
-        var successor = Map.of(new TopicIdPartition(new UUID(1, 4), "replaced", 0), LogConfig.defaults());
+        var successor = Map.of(new TopicIdPartition(new UUID(1, 4), "replaced", 0), LogConfigBuilder.defaults());
         try (LogDirectory directory = open()) {
             directory.recover(successor, id -> true, (id, number) -> number == 1 ? Reason.TOPIC_DELETED : null);
         }
@@ -76,7 +76,7 @@ class UnassignedLogsTest {
             directory.recover(Map.of(), id -> false);
             Files.createDirectory(path.resolve("logs/t-0"));
             Files.writeString(path.resolve("logs/t-0/00000000000000000000.log"), "records");
-            directory.create(new TopicIdPartition(new UUID(1, 1), "t", 0), LogConfig.defaults());
+            directory.create(new TopicIdPartition(new UUID(1, 1), "t", 0), LogConfigBuilder.defaults());
         }
         assertThat(path.resolve(SET_ASIDE + "/t-0/00000000000000000000.log")).hasContent("records");
     }

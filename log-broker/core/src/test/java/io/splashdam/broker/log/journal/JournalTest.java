@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogConfigBuilder;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.WrittenBatches;
@@ -135,7 +136,7 @@ class JournalTest {
     @Test
     void aTransactionWithOldRecordsDoesNotRollTheSegment() throws IOException {
         LogFixture logFixture =
-                new LogFixture(new FileDisk(root), LogConfig.defaults().withDurability(Durability.FSYNC));
+                new LogFixture(new FileDisk(root), LogConfigBuilder.fromDefaults().withDurability(Durability.FSYNC).build());
         long nowMs = logFixture.log.config().segmentMs() * 10;
         for (int i = 0; i < 5; i++) {
             ByteBuffer batch = Batches.of(1, 10, i);
