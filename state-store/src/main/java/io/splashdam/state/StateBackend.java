@@ -1,6 +1,5 @@
 package io.splashdam.state;
 
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,17 +68,6 @@ public interface StateBackend extends AutoCloseable {
 
     /** Makes all writes durable and waits for it. May be called by any thread. */
     void flush();
-
-    /**
-     * Copies all stores with their positions to a directory, from which they can be opened. Used for standbys and
-     * backups.
-     *
-     * @param directory must not exist yet. On the same file system the copy consists of hard links.
-     * @throws StateException if the copy fails, or if the stores are not on disk
-     */
-    default void checkpoint(Path directory) {
-        throw new StateException("The stores are in memory and cannot be copied to " + directory);
-    }
 
     /** Flushes all writes and releases all resources. */
     @Override

@@ -1,6 +1,5 @@
 package io.splashdam.state;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -233,11 +232,6 @@ public final class StateStores implements AutoCloseable {
             }
         }
         return true;
-    }
-
-    /** Copies all {@linkplain #write written} entries to a directory; see {@link StateBackend#checkpoint}. */
-    public void checkpoint(Path directory) {
-        backend.checkpoint(directory);
     }
 
     /**

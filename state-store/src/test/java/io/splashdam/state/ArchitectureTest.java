@@ -1,8 +1,5 @@
 package io.splashdam.state;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -10,7 +7,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import java.nio.file.Path;
 
 @AnalyzeClasses(packages = "io.splashdam.state", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -40,7 +36,6 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("io.splashdam.state.rocksdb..")
             .should()
-            .dependOnClassesThat(resideInAnyPackage("java.nio.file..", "java.net..", "org.slf4j..")
-                    // The classes above pass the directory of a checkpoint.
-                    .and(not(equivalentTo(Path.class))));
+            .dependOnClassesThat()
+            .resideInAnyPackage("java.nio.file..", "java.net..", "org.slf4j..");
 }

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
@@ -277,25 +276,6 @@ public final class RocksBackend implements StateBackend {
     @Override
     public long inSyncMs(int store) {
         return inSyncMs[store];
-    }
-
-    /** Flushes the memtables and creates hard links to all files. Synchronized like {@link #flush}. */
-    @Override
-    public synchronized void checkpoint(Path target) {
-        if (isClosed) {
-            throw new StateException("The stores in " + directory + " are closed");
-        }
-        try (Checkpoint checkpoint = Checkpoint.create(database)) {
-            Path parent = target.toAbsolutePath().getParent();
-            if (parent != null) {
-                Files.createDirectories(parent);
-            }
-            checkpoint.createCheckpoint(target.toString());
-        } catch (RocksDBException | IOException e) {
-            throw new StateException(
-                    "The stores in " + directory + " could not be copied to " + target + " (" + e.getMessage() + ")",
-                    e);
-        }
     }
 
     /**

@@ -154,24 +154,6 @@ class RocksRestoreTest {
         }
     }
 
-    @Test
-    void checkpointCanBeOpenedAndContinued() {
-        Path copy = temp.resolve("standby").resolve("0_0");
-        try (StateStores stores = open()) {
-            put(stores, "a", "1");
-            stores.commit(Map.of("s", log.end()), 1000);
-            stores.write();
-            stores.checkpoint(copy);
-            put(stores, "a", "2");
-            stores.commit(Map.of("s", log.end()), 2000);
-        }
-        try (StateStores standby = open(copy)) {
-            assertThat(content(standby)).isEqualTo(Map.of("a", "1"));
-            assertThat(restore(standby, 3000).plan()).isEqualTo(new RestorePlan.Tail(1, 2));
-            assertThat(content(standby)).isEqualTo(Map.of("a", "2"));
-        }
-    }
-
     /** A changelog in a list. Compacted records have no key. */
     private static final class Changelog implements ChangelogReader {
         private final List<@Nullable String[]> records = new ArrayList<>();
