@@ -160,11 +160,6 @@ public final class LocalCluster implements AutoCloseable {
         return nodes.get(nodeId - 1).data();
     }
 
-    /** Returns the number of nodes, whether they are running or not. */
-    public int nodeCount() {
-        return nodes.size();
-    }
-
     /** Returns the command line of the first running node as the operating system reports it, or else an empty list. */
     public List<String> commandLine() {
         try {

@@ -24,11 +24,6 @@ public final class EmbeddedConsumeLoad implements Load {
     private final RecordCursor cursor = new RecordCursor();
     private long valueBytes;
 
-    /** Creates a load that reads an existing topic. */
-    public EmbeddedConsumeLoad(EmbeddedTopic topic) {
-        this(topic, POLL_BYTES);
-    }
-
     /** Creates a load whose polls return at most this many bytes, or one batch if that is larger. */
     public EmbeddedConsumeLoad(EmbeddedTopic topic, int pollBytes) {
         this.topic = topic;

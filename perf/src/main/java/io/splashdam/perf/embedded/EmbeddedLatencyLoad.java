@@ -15,7 +15,6 @@ import io.splashdam.streams.engine.task.PartitionHash;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.random.RandomGenerator;
 
 /**
  * Measures the time from when a record was due until a reader receives it. Each batch contains one record, and each
@@ -30,11 +29,6 @@ public final class EmbeddedLatencyLoad implements Load {
     private final RecordContents contents;
     private final BatchBuilder builder = new BatchBuilder();
     private volatile boolean isDone;
-
-    /** Creates a load. Records have at least eight bytes, which contain the time at which each was due. */
-    public EmbeddedLatencyLoad(EmbeddedTopic topic, int recordBytes, boolean isOneInFlight, RandomGenerator random) {
-        this(topic, Compression.NONE, RecordContents.ofSize(recordBytes, random), isOneInFlight);
-    }
 
     /** Creates a load with the given records. The first eight bytes of each value are replaced. */
     public EmbeddedLatencyLoad(

@@ -7,18 +7,12 @@ import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.load.Schedule;
 import io.splashdam.perf.measure.Meter;
 import java.util.List;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /** Encodes records into batches and appends them. All records of a batch count with the latency of the oldest one. */
 public final class EmbeddedProduceLoad implements Load {
     private final EmbeddedTopic topic;
     private final List<BatchingProducer> producers;
-
-    /** Creates a load with one producer, and records without keys and compression. */
-    public EmbeddedProduceLoad(EmbeddedTopic topic, int batchBytes, int recordBytes, RandomGenerator random) {
-        this(topic, batchBytes, Compression.NONE, RecordContents.ofSize(recordBytes, random), 1);
-    }
 
     /** Creates a load and allocates the buffers for its batches. Each producer gets a thread. */
     public EmbeddedProduceLoad(

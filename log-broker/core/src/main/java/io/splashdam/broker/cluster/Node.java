@@ -12,9 +12,4 @@ public record Node(int id, String host, int port) {
     public static Node unreachable(int id) {
         return new Node(id, "", -1);
     }
-
-    /** Returns whether the broker has a listener. */
-    public boolean isReachable() {
-        return port >= 0;
-    }
 }

@@ -41,7 +41,6 @@ public final class BatchFilter {
     private final BatchRewriter rewriter = new BatchRewriter();
     private final BitSet survivors = new BitSet();
 
-    private long removedRecords;
     private long expiredTo;
     private @Nullable MalformedBatchException damage;
 
@@ -101,11 +100,6 @@ public final class BatchFilter {
         return damage;
     }
 
-    /** Returns the number of records that have been removed so far. */
-    public long removedRecords() {
-        return removedRecords;
-    }
-
     /** Returns the offset after the last tombstone or marker that has been removed because it has expired, or 0. */
     public long expiredTo() {
         return expiredTo;
@@ -125,7 +119,7 @@ public final class BatchFilter {
             return BatchRetention.KEEP;
         }
         expiredTo = batch.nextOffset();
-        return drop(batch);
+        return BatchRetention.DROP;
     }
 
     private BatchRetention decideRecords(BatchView batch) {
@@ -155,7 +149,6 @@ public final class BatchFilter {
         if (kept == batch.count() && !needsHorizon && damage == null) {
             return BatchRetention.KEEP;
         }
-        removedRecords += batch.count() - kept;
         rewriter.begin(batch, needsHorizon ? horizonMs : NO_HORIZON);
         cursor.restart();
         for (int index = 0; cursor.next(); index++) {
@@ -193,19 +186,13 @@ public final class BatchFilter {
 
     private BatchRetention dropOrEmpty(BatchView batch) {
         if (!isLastOfProducer(batch) && batch.nextOffset() != end) {
-            return drop(batch);
+            return BatchRetention.DROP;
         }
         if (batch.count() == 0) {
             return BatchRetention.KEEP;
         }
-        removedRecords += batch.count();
         rewriter.empty(batch);
         return BatchRetention.REWRITE;
-    }
-
-    private BatchRetention drop(BatchView batch) {
-        removedRecords += batch.count();
-        return BatchRetention.DROP;
     }
 
     private boolean isLastOfProducer(BatchView batch) {

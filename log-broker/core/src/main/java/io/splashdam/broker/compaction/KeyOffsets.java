@@ -55,11 +55,6 @@ public final class KeyOffsets {
         return new KeyOffsets((int) Math.min(MAX_SLOTS, Math.min(affordable, needed)));
     }
 
-    /** Returns how many keys the map can hold. */
-    public int capacity() {
-        return capacity;
-    }
-
     /** Returns how many keys the map holds. */
     public int size() {
         return size;

@@ -50,15 +50,6 @@ public final class Histogram {
         sumNs.add(tookNs);
     }
 
-    /** Returns the number of durations. */
-    public long count() {
-        long all = 0;
-        for (LongAdder count : counts) {
-            all += count.sum();
-        }
-        return all;
-    }
-
     /** Returns the sum of all durations in nanoseconds. */
     public long sumNs() {
         return sumNs.sum();

@@ -257,13 +257,6 @@ public final class ProducerStates {
         IdleProducers.expireEarly(producers, nowMs);
     }
 
-    /** Removes all producers. Called when the log becomes empty, or before the state is rebuilt. */
-    public void clear() {
-        producers.clear();
-        openTransactions.clear();
-        commitGroup();
-    }
-
     /**
      * Begins a group of appends, which {@link #rollbackGroup} can undo together. {@link #commitGroup} ends the group.
      */

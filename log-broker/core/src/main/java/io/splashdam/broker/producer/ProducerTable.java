@@ -94,12 +94,6 @@ final class ProducerTable {
         }
     }
 
-    void clear() {
-        forEach(entry -> count(entry, -1));
-        slots = EMPTY;
-        size = 0;
-    }
-
     void forEach(Consumer<ProducerEntry> each) {
         for (ProducerEntry entry : slots) {
             if (entry != null) {

@@ -31,11 +31,6 @@ public interface Codec<T> {
         return deserialize(bytes, at, length);
     }
 
-    /** Returns true if the methods for null call a serde, which may turn null into bytes or objects and the reverse. */
-    default boolean convertsNull() {
-        return false;
-    }
-
     /** Appends the bytes of an object that may be null. Returns false if the result is null instead of bytes. */
     default boolean serializeNullable(@Nullable T value, ByteSink into) {
         if (value != null) {

@@ -88,11 +88,6 @@ final class DeclaredCodec<T> implements Codec<T> {
     }
 
     @Override
-    public boolean convertsNull() {
-        return inner.convertsNull();
-    }
-
-    @Override
     public @Nullable T deserializeNull() {
         return inner.deserializeNull();
     }

@@ -31,11 +31,6 @@ final class TopicCodec<T> implements Codec<T> {
     }
 
     @Override
-    public boolean convertsNull() {
-        return true;
-    }
-
-    @Override
     public boolean serializeNullable(@Nullable T value, ByteSink into) {
         byte[] bytes = bytesOf(value);
         if (bytes != null) {

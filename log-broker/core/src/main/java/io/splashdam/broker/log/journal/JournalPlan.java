@@ -67,10 +67,6 @@ final class JournalPlan {
         return isReference[part];
     }
 
-    int references() {
-        return references;
-    }
-
     /** Returns the size of the whole entry, including its headers. */
     long entryBytes() {
         return entryBytes;

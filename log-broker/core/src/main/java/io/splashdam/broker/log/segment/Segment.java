@@ -125,10 +125,6 @@ public final class Segment {
         return path.equals(file.path()) || path.equals(stem + LogFiles.TXN_INDEX);
     }
 
-    boolean isRolled() {
-        return isRolled;
-    }
-
     /** Sets whether the segment is rolled. Used by recovery, which determines the active segment last. */
     public void setRolled(boolean rolled) {
         isRolled = rolled;

@@ -30,10 +30,6 @@ final class WaitingRecords {
         this.store = store;
     }
 
-    RawStore store() {
-        return store;
-    }
-
     private byte[] composed(long timestampMs, boolean isLeft, byte[] key) {
         return ByteBuffer.allocate(KEY_AT + key.length)
                 .putLong(timestampMs)

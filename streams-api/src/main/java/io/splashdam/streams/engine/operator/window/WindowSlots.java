@@ -119,10 +119,6 @@ final class WindowSlots {
         return store.storeStreamTime();
     }
 
-    long streamTimeMs() {
-        return streamTimeMs;
-    }
-
     /** Returns the time up to which windows are closed: a window is closed if it ends at this time or earlier. */
     long closedUpToMs() {
         return streamTimeMs - graceMs;

@@ -12,8 +12,4 @@ import io.splashdam.streams.engine.time.Emit;
  * @param isLateForwarded true if late records go to a node of their own; see {@link LateRecords}
  */
 public record WindowedChanges(Emit emit, TableRequirements requirements, boolean isLateForwarded) {
-    /** Creates a configuration that does not forward late records. */
-    public WindowedChanges(Emit emit, TableRequirements requirements) {
-        this(emit, requirements, false);
-    }
 }

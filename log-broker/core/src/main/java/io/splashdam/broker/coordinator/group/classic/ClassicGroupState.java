@@ -1,8 +1,5 @@
 package io.splashdam.broker.coordinator.group.classic;
 
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-
 /**
  * Describes the state of a group with the classic protocol.
  *
@@ -43,18 +40,5 @@ public enum ClassicGroupState {
     /** Returns the name of the state in DescribeGroups and ListGroups. */
     public String kafkaName() {
         return kafkaName;
-    }
-
-    /**
-     * Returns the state with this name, or null if there is none. Ignores upper and lower case, like the filter of
-     * ListGroups.
-     */
-    public static @Nullable ClassicGroupState named(String name) {
-        for (ClassicGroupState state : values()) {
-            if (state.kafkaName.toLowerCase(Locale.ROOT).equals(name.toLowerCase(Locale.ROOT))) {
-                return state;
-            }
-        }
-        return null;
     }
 }

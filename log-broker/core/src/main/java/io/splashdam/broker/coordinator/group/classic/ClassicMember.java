@@ -214,11 +214,6 @@ public final class ClassicMember {
         awaitingSync = pendingRequest;
     }
 
-    /** Returns whether the member has not been part of a generation yet. Its client does not send heartbeats. */
-    boolean isNew() {
-        return isNew;
-    }
-
     void isNew(boolean isNewNow) {
         isNew = isNewNow;
     }

@@ -20,10 +20,6 @@ public record ConsumerMember(String memberId, MemberSubscription subscription, C
         return current.epoch();
     }
 
-    boolean isStatic() {
-        return subscription.instanceId() != null;
-    }
-
     /** Returns whether the member has joined with JoinGroup and uses the classic protocol. */
     @Override
     public boolean usesClassicProtocol() {
