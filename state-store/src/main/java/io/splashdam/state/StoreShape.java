@@ -10,7 +10,7 @@ import java.util.Map;
  *   KEY_VALUE   key
  *   WINDOW      segment:8 | key start:8 sequence:4      the part after the segment is the changelog's key,
  *   SESSION     segment:8 | key end:8 start:8           in the same format as in Kafka Streams
- *   VERSIONED   segment:8 | key                         see {@link VersionedStore}; the changelog has a record for each version
+ *   VERSIONED   segment:8 | key                         see {@code VersionedStore}; the changelog has a record for each version
  * </pre>
  *
  * <p>A segment covers {@code segmentMs} of time. The windows of a key are found with one seek for each segment, and
@@ -73,7 +73,7 @@ public record StoreShape(Kind kind, long retentionMs, long segmentMs, boolean re
     }
 
     /**
-     * Returns a key-value store whose entries expire when they have not been updated for {@code ttlMs}; see {@link
+     * Returns a key-value store whose entries expire when they have not been updated for {@code ttlMs}; see {@code
      * Expiry}.
      */
     public static StoreShape expiring(long ttlMs) {
@@ -163,7 +163,7 @@ public record StoreShape(Kind kind, long retentionMs, long segmentMs, boolean re
     }
 
     /**
-     * Returns true for the key of a time that a window or session store stores beside its entries; see {@link
+     * Returns true for the key of a time that a window or session store stores beside its entries; see {@code
      * StoreSegments}.
      */
     public static boolean isTimeKey(byte[] key, int at, int length) {

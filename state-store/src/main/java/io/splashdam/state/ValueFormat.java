@@ -3,7 +3,7 @@ package io.splashdam.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the values of a store that {@linkplain RawStore#putObject keeps objects}. Nothing can change these objects,
+ * Converts the values of a store that keeps objects. Nothing can change these objects,
  * and reading the bytes of one returns an equal one. Must be thread-safe, because queries write objects too.
  */
 public interface ValueFormat {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VersionChanges {
     /**
-     * The header of a change that has not advanced the store to its timestamp, because of the store's {@linkplain
-     * StoreTime#setClock clock}. It has the time of the store in milliseconds, as text.
+     * The header of a change that has not advanced the store to its timestamp, because of the store's
+     * clock. It has the time of the store in milliseconds, as text.
      */
     public static final String STREAM_TIME = "splashdam.stream.time";
 
@@ -39,7 +39,7 @@ public final class VersionChanges {
                 long timeMs, long streamTimeMs, byte[] bytes, int keyAt, int keyLength, int valueAt, int valueLength);
     }
 
-    void add(
+    public void add(
             long timeMs,
             long streamTimeMs,
             byte[] key,
@@ -69,7 +69,7 @@ public final class VersionChanges {
         return count;
     }
 
-    long sizeBytes() {
+    public long sizeBytes() {
         return bytes.size();
     }
 
@@ -88,7 +88,7 @@ public final class VersionChanges {
         }
     }
 
-    void clear() {
+    public void clear() {
         bytes.clear();
         count = 0;
     }

@@ -1,21 +1,6 @@
 /**
- * State stores: bytes by key, with a cache on the heap and a position in a changelog.
- *
- * <pre>
- *   operator ── slot / load / reserve ──►  RawStore (one per store)
- *                                            │ changed and recently used entries: StoreCache, limited in size
- *                                            │ other entries: one multiGet     ▲
- *                                            ▼                                 │ restore
- *   StateStores.commit(positions) ──►  StateBackend (one per task) ◄── changelog
- * </pre>
- *
- * <p>{@link io.splashdam.state.RawWindowStore}, {@link io.splashdam.state.RawSessionStore} and {@link
- * io.splashdam.state.VersionedStore} are views of such a store. Their keys begin with a time segment; see {@link
- * io.splashdam.state.StoreShape}.
- *
- * <p>The task's thread owns all objects. Other threads read a store with {@link io.splashdam.state.RawStore#read}.
- * A backend is never ahead of the changelog, because {@link io.splashdam.state.StateStores#commit} is called after the
- * changelog records have been committed.
+ * Describes state stores, and defines the interfaces of the backends that hold their entries. The descriptions are
+ * immutable. The task's thread owns all other objects, unless a class says otherwise.
  */
 @NullMarked
 package io.splashdam.state;

@@ -20,12 +20,13 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles =
-            slices().matching("io.splashdam.state.(**)").should().beFreeOfCycles();
+            slices().matching("io.splashdam.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule theContractKnowsNoBackend = noClasses()
             .that()
-            .resideInAPackage("io.splashdam.state")
+            .resideInAnyPackage(
+                    "io.splashdam.state", "io.splashdam.state.store", "io.splashdam.state.index", "io.splashdam.state.cache")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

@@ -1,7 +1,7 @@
 package io.splashdam.streams;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.app.StartChecks;
 import io.splashdam.streams.engine.log.SourceBatch;

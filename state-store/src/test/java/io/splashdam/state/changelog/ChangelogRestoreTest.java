@@ -2,13 +2,13 @@ package io.splashdam.state.changelog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.StateBackend;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.state.store.RawWindowStore;
+import io.splashdam.state.store.StateStores;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

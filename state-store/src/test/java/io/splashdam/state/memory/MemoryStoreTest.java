@@ -1,10 +1,10 @@
 package io.splashdam.state.memory;
 
-import io.splashdam.state.RawStore;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.state.StoreWalk;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
+import io.splashdam.state.store.StoreWalk;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;

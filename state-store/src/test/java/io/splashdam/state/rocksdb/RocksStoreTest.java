@@ -3,14 +3,14 @@ package io.splashdam.state.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateException;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreFormat;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.state.StoreWalk;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
+import io.splashdam.state.store.StoreWalk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -3,15 +3,15 @@ package io.splashdam.state.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.state.StateBackend;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.VersionedStore;
-import io.splashdam.state.VersionedWalk;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.state.store.StateStores;
+import io.splashdam.state.store.VersionedStore;
+import io.splashdam.state.store.VersionedWalk;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,18 +2,18 @@ package io.splashdam.state.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.state.RawSessionStore;
-import io.splashdam.state.RawWindowStore;
-import io.splashdam.state.SessionWalk;
-import io.splashdam.state.SlotList;
 import io.splashdam.state.StateBackend;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.WindowCursor;
-import io.splashdam.state.WindowWalk;
+import io.splashdam.state.index.SlotList;
 import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.state.store.RawSessionStore;
+import io.splashdam.state.store.RawWindowStore;
+import io.splashdam.state.store.SessionWalk;
+import io.splashdam.state.store.StateStores;
+import io.splashdam.state.store.WindowCursor;
+import io.splashdam.state.store.WindowWalk;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.splashdam.broker.console.InstanceReport.Calls;
 import io.splashdam.broker.console.InstanceReport.Waiting;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricPage.Family;
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.metrics.AppMeter;

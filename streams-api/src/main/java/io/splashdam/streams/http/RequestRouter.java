@@ -2,7 +2,7 @@ package io.splashdam.streams.http;
 
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
-import io.splashdam.state.StorePage;
+import io.splashdam.state.store.StorePage;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.query.AppQueries;
 import io.splashdam.streams.engine.query.AskedStore;

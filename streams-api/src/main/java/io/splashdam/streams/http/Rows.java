@@ -2,8 +2,8 @@ package io.splashdam.streams.http;
 
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.splashdam.broker.console.Page;
-import io.splashdam.state.StorePage;
 import io.splashdam.state.StoreShape;
+import io.splashdam.state.store.StorePage;
 import io.splashdam.streams.engine.query.AskedStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.RegistrySerde;

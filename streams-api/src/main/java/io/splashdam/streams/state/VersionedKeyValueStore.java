@@ -1,6 +1,6 @@
 package io.splashdam.streams.state;
 
-import io.splashdam.state.VersionedStore;
+import io.splashdam.state.store.VersionedStore;
 import io.splashdam.streams.processor.StateStore;
 import java.util.List;
 import org.apache.kafka.common.IsolationLevel;

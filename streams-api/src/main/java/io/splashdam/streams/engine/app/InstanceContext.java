@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.state.CachePool;
-import io.splashdam.state.CacheSize;
+import io.splashdam.state.cache.CachePool;
+import io.splashdam.state.cache.CacheSize;
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.changes.SeparateApplications;

@@ -5,7 +5,7 @@ import io.splashdam.broker.console.InstanceReport.Node;
 import io.splashdam.broker.console.InstanceReport.Operator;
 import io.splashdam.broker.console.InstanceReport.Store;
 import io.splashdam.broker.console.InstanceReport.Task;
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.metrics.AppMeter;

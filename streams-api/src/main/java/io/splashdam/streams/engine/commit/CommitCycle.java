@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.commit;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.RawStore;
-import io.splashdam.state.StateStores;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.task.Task;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.delay;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.delay.Attempts.Position;
 import io.splashdam.streams.engine.metrics.CallMeter;

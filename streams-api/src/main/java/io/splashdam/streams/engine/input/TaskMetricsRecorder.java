@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.input;
 
-import io.splashdam.state.StateStores;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.TaskMetrics;
 import io.splashdam.streams.engine.task.Task;

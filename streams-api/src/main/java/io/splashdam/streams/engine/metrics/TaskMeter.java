@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.metrics;
 
 import io.splashdam.broker.console.InstanceReport.Waiting;
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

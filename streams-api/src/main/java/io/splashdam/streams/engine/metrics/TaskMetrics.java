@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.metrics;
 
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
+import io.splashdam.state.store.RawStore;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
 import java.util.ArrayList;
 import java.util.Arrays;

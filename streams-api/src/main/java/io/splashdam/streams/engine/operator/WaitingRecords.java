@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.time.TaskClock;

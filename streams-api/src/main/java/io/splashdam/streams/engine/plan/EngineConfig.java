@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.plan;
 
 import io.splashdam.broker.config.NumericSetting;
-import io.splashdam.state.CacheSize;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.cache.CacheSize;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.task.DefaultSerdes;

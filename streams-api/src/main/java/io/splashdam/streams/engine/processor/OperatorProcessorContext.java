@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.processor;
 
-import io.splashdam.state.Expiry;
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.Expiry;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.operator.Field;

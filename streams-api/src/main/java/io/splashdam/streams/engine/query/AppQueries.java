@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.query;
 
 import io.splashdam.broker.access.HttpUsers;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.AppThreads;
 import io.splashdam.streams.engine.app.Lifecycle;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.query;
 
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.stores.ProvidedStores;
@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.IsolationLevel;
 
 /**
- * A store of a running application, whatever it keeps, with what is needed to read its bytes; {@link io.splashdam.state.StorePage} reads
+ * A store of a running application, whatever it keeps, with what is needed to read its bytes; {@link io.splashdam.state.store.StorePage} reads
  * them. Any thread.
  *
  * @param windowSizeMs of a store of windows; else 0

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.query;
 
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.app.AppThreads;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.runtime.StreamThread;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.query;
 
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

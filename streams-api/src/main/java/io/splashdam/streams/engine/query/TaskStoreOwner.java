@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.query;
 
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.app.AppThreads;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.errors.InvalidStateStoreException;

@@ -2,8 +2,8 @@ package io.splashdam.streams.engine.restore;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.InputPosition;
-import io.splashdam.state.RawStore;
-import io.splashdam.state.StateStores;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.task.TaskPosition;

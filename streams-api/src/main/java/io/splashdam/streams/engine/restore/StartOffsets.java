@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.restore;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.StateStores;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutOfRangePolicy;
 import io.splashdam.streams.engine.log.TopicStamps;

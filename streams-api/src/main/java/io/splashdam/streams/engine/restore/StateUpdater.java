@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.restore;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestoreProgress;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.GroupLayout;

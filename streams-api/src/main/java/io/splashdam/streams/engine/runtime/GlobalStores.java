@@ -1,14 +1,14 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.CacheSize;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.state.cache.CacheSize;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.input.TimeSlice;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.SourceBatch;

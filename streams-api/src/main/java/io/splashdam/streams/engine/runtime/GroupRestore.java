@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.CacheSize;
-import io.splashdam.state.StateStores;
+import io.splashdam.state.cache.CacheSize;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.StateUpdater;
 import io.splashdam.streams.engine.restore.TaskStores;

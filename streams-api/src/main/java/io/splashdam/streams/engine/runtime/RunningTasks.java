@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.state.RawStore;
-import io.splashdam.state.StateStores;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.processor.TaskId;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.state.StateStores;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.restore.TaskStores;
 import io.splashdam.streams.engine.task.Task;

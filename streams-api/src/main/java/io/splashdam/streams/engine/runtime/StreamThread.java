@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.commit.CommitCycle;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.InputOffsets;

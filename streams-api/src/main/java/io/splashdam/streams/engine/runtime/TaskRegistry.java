@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.StateStores;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.exchange.PackedOutputs;
 import io.splashdam.streams.engine.input.ConnectedTasks;
 import io.splashdam.streams.engine.input.InputContext;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoredHeaders;
+import io.splashdam.state.store.RawStore;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StateException;
 import io.splashdam.state.ValueFormat;
+import io.splashdam.state.store.RawStore;
 import org.jspecify.annotations.Nullable;
 
 /**

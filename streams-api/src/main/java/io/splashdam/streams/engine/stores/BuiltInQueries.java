@@ -2,8 +2,8 @@ package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.ExternalStore;
 import io.splashdam.state.InputPosition;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StateException;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.query.FailureReason;
 import io.splashdam.streams.query.Position;
 import io.splashdam.streams.query.PositionBound;

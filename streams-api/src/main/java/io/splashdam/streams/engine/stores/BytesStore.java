@@ -1,9 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.InputPosition;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreFormat;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
@@ -11,6 +9,8 @@ import io.splashdam.state.ValueLayout;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.state.rocksdb.RocksBackend;
 import io.splashdam.state.rocksdb.RocksMemory;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.errors.InvalidStateStoreException;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.api.RecordMetadata;
 import io.splashdam.streams.query.PositionBound;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.KeyRange;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.processor.StateRestoreCallback;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.TimestampedBytesStore;

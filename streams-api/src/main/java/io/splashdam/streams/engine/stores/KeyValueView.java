@@ -2,8 +2,8 @@ package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyRange;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.KeyRange;
-import io.splashdam.state.RawStore;
-import io.splashdam.state.StorePage;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StorePage;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.state.KeyValueIterator;

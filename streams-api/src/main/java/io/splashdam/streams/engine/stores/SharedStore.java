@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import java.util.function.Function;
 
 /** Lets any thread read a store that another thread changes. Thread-safe. */

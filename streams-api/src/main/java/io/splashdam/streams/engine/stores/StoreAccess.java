@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.HeadersCodec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.typed.TypedStore;
 import io.splashdam.streams.processor.StateStore;

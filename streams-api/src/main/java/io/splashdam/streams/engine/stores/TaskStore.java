@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.StateStoreContext;
 import io.splashdam.streams.query.Position;

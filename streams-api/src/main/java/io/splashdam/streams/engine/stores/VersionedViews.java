@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.state.VersionedStore;
+import io.splashdam.state.store.VersionedStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.topology.Profile;

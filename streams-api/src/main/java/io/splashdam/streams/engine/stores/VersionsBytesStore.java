@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.stores;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.VersionedStore;
+import io.splashdam.state.store.VersionedStore;
 import io.splashdam.streams.engine.stores.typed.StoredValues;
 import io.splashdam.streams.engine.stores.typed.TimestampedRestoreCallback;
 import io.splashdam.streams.processor.StateRestoreCallback;

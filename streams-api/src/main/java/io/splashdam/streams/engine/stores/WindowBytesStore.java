@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.stores.typed.ChangelogKeys;
 import io.splashdam.streams.engine.stores.typed.CopiedEntries;
 import io.splashdam.streams.kstream.Windowed;

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.state.RawSessionStore;
-import io.splashdam.state.RawStore;
-import io.splashdam.state.RawWindowStore;
-import io.splashdam.state.StorePage;
 import io.splashdam.state.StoreShape;
+import io.splashdam.state.store.RawSessionStore;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.RawWindowStore;
+import io.splashdam.state.store.StorePage;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.internals.SessionWindow;

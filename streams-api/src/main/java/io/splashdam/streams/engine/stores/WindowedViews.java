@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawSessionStore;
-import io.splashdam.state.RawWindowStore;
+import io.splashdam.state.store.RawSessionStore;
+import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.StateStore;

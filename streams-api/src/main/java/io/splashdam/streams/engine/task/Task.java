@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.state.RawStore;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Operator;

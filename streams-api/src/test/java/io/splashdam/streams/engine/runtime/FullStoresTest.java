@@ -3,8 +3,8 @@ package io.splashdam.streams.engine.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.log.SourceBatch;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
-import io.splashdam.state.RawWindowStore;
+import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawStore;
-import io.splashdam.state.RawWindowStore;
-import io.splashdam.state.SlotList;
+import io.splashdam.state.index.SlotList;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator.join;
 
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
-import io.splashdam.state.VersionedStore;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.VersionedStore;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
+import io.splashdam.state.store.RawStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.RawStore;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;

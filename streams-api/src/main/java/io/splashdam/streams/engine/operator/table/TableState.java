@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.Expiry;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
-import io.splashdam.state.VersionedStore;
+import io.splashdam.state.store.Expiry;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.VersionedStore;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;

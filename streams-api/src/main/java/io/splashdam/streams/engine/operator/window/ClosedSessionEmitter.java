@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.RawSessionStore;
-import io.splashdam.state.SessionCursor;
 import io.splashdam.state.StoreType;
+import io.splashdam.state.store.RawSessionStore;
+import io.splashdam.state.store.SessionCursor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.RawWindowStore;
-import io.splashdam.state.WindowCursor;
+import io.splashdam.state.store.RawWindowStore;
+import io.splashdam.state.store.WindowCursor;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.kstream.TimeWindows;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.RawSessionStore;
-import io.splashdam.state.SlotList;
+import io.splashdam.state.index.SlotList;
+import io.splashdam.state.store.RawSessionStore;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.RawStore;
-import io.splashdam.state.RawWindowStore;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.RawWindowStore;
+import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;

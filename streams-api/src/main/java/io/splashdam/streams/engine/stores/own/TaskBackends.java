@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.stores.own;
 
-import io.splashdam.state.CacheSize;
 import io.splashdam.state.MixedBackend;
 import io.splashdam.state.StateBackend;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
+import io.splashdam.state.cache.CacheSize;
 import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.stores.StoreSettings;
 import io.splashdam.streams.engine.stores.StoreTypes;
 import io.splashdam.streams.errors.StreamsException;

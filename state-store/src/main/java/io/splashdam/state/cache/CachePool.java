@@ -1,0 +1,61 @@
+package io.splashdam.state.cache;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Divides a part of the heap among the caches that want to grow (ADR 92). If they want more than there is, the largest
+ * ones get equal shares of what the others leave.
+ *
+ * <p>Thread-safe. The lock is taken only when a cache changes its size.
+ */
+public final class CachePool {
+    /** This much of the heap is left to a broker, the clients and the caches at their initial size. */
+    private static final long RESERVED_HEAP_BYTES = 128L << 20;
+
+    /** The pool of all applications in this process. The arrays of a cache can be twice as large as its entries. */
+    public static final CachePool OF_PROCESS =
+            new CachePool(Math.max(0, Runtime.getRuntime().maxMemory() - RESERVED_HEAP_BYTES) / 8, HeapState::current);
+
+    private final long sizeBytes;
+    private final Supplier<HeapState> heap;
+    private final Map<CacheLimit, Long> wantedBytes = new HashMap<>();
+    private volatile long maxShareBytes;
+
+    public CachePool(long sizeBytes, Supplier<HeapState> heap) {
+        this.sizeBytes = sizeBytes;
+        this.heap = heap;
+    }
+
+    HeapState heap() {
+        return heap.get();
+    }
+
+    /** Returns the most that a cache gets of what it wants. This falls when other caches want more. */
+    long maxShareBytes() {
+        return maxShareBytes;
+    }
+
+    /** Replaces the request of a cache. With 0, the cache leaves the pool. */
+    synchronized void request(CacheLimit cache, long bytes) {
+        if (bytes == 0) {
+            wantedBytes.remove(cache);
+        } else {
+            wantedBytes.put(cache, bytes);
+        }
+        long leftBytes = sizeBytes;
+        long shareBytes = 0;
+        int caches = wantedBytes.size();
+        for (long wanted : wantedBytes.values().stream().sorted().toList()) {
+            if (wanted > leftBytes / caches) {
+                shareBytes = leftBytes / caches;
+                break;
+            }
+            shareBytes = wanted;
+            leftBytes -= wanted;
+            caches--;
+        }
+        maxShareBytes = shareBytes;
+    }
+}

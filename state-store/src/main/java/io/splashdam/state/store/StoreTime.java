@@ -1,0 +1,81 @@
+package io.splashdam.state.store;
+
+import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Controls the time by which the entries of a store expire. Owned by the task's thread. */
+public final class StoreTime {
+    private final RawStore store;
+    private final StoreSegments storeSegments;
+    private @Nullable LongUnaryOperator clock;
+
+    StoreTime(RawStore store, StoreSegments storeSegments) {
+        this.store = store;
+        this.storeSegments = storeSegments;
+    }
+
+    /**
+     * Limits the stream time by which entries expire. Must be called before the first record.
+     *
+     * @param timeOf returns the time to which a timestamp may advance the store, or -1
+     */
+    public void setClock(LongUnaryOperator timeOf) {
+        clock = timeOf;
+    }
+
+    /**
+     * Keeps the windows of an earlier run until time advances. Otherwise the latest window determines the time after a
+     * restart, although a {@linkplain #setClock clock} may have held it back. Must be called before the first record.
+     */
+    public void keepRestored() {
+        storeSegments.keepRestored();
+    }
+
+    /**
+     * Declares that an operator reads no entry that has expired at its stream time, and that it {@linkplain
+     * RawWindowStore#advance advances} the store to that time after a restart. Entries that have expired for all such
+     * operators are then dropped before their segment is deleted.
+     */
+    public void addKeptTime(LongSupplier timeMs) {
+        storeSegments.addKeptTime(timeMs);
+    }
+
+    /** Returns the end of the first segment with entries that ends after a time, or -1 if no other segment follows it. */
+    public long endOfOlderSegmentMs(long timeMs) {
+        long segmentMs = store.spec().shape().segmentMs();
+        long last = storeSegments.last();
+        long segment = storeSegments.after(timeMs / segmentMs - 1);
+        return segment < last ? (segment + 1) * segmentMs : -1;
+    }
+
+    /** Returns true if {@link #setClock} has been called. */
+    public boolean hasClock() {
+        return clock != null;
+    }
+
+    long timeOf(long timestampMs) {
+        return clock == null ? timestampMs : clock.applyAsLong(timestampMs);
+    }
+
+    /**
+     * Makes a window or session store return its expired entries and accept changes of them, until it has grown by the
+     * size of its cache or is opened again. Must be called before the first access. An external store ignores this,
+     * because it deletes its entries itself.
+     */
+    public void keepExpired() {
+        if (store.external() == null) {
+            storeSegments.keepExpired();
+        }
+    }
+
+    /** Returns the time from which the entries of a window, session or versioned store expire, or -1 if it is empty. */
+    public long streamTimeMs() {
+        return storeSegments.streamTimeMs();
+    }
+
+    /** Returns true if a window or session store has deleted the entries of this time, and no longer accepts any. */
+    public boolean hasDeleted(long timeMs) {
+        return storeSegments.isDeleted(timeMs);
+    }
+}

@@ -1,0 +1,169 @@
+package io.splashdam.state.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.StoreType;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.state.cache.CachePool;
+import io.splashdam.state.cache.CacheSize;
+import io.splashdam.state.cache.HeapState;
+import io.splashdam.state.memory.MemoryBackend;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class GrowingCacheTest {
+    private static final int ENTRY_BYTES = 64;
+    private static final int OWN_ENTRIES = 1_000;
+    private static final int OWN_BYTES = OWN_ENTRIES * ENTRY_BYTES;
+    private static final int POOL_BYTES = 15 * OWN_BYTES;
+
+    private HeapState heap = HeapState.FREE;
+    private final CachePool pool = new CachePool(POOL_BYTES, () -> heap);
+    private final CacheSize growing = new CacheSize(OWN_BYTES, OWN_BYTES, pool);
+    private long offset;
+
+    @Test
+    void aCacheGrowsUntilItsKeysFitButItsCommitsDoNot() {
+        StateStores stores = open(growing);
+        update(stores, 6_000, 4);
+        long written = stores.position("s");
+
+        Peak peak = update(stores, 6_000, 2);
+
+        assertThat(stores.position("s")).isEqualTo(written);
+        assertThat(peak.uncommitted).isEqualTo(OWN_ENTRIES + 1);
+    }
+
+    @Test
+    void keysThatNeverRecurBorrowNothing() {
+        assertThat(update(open(growing), 20_000, 1).bytes).isLessThanOrEqualTo(OWN_BYTES + ENTRY_BYTES);
+    }
+
+    @Test
+    void aGivenSizeIsUsedAndKept() {
+        Peak peak = update(open(new CacheSize(4 * OWN_BYTES, OWN_BYTES, null)), 6_000, 4);
+
+        assertThat(peak.bytes).isEqualTo(4 * OWN_BYTES + ENTRY_BYTES);
+        assertThat(peak.uncommitted).isEqualTo(OWN_ENTRIES + 1);
+    }
+
+    @Test
+    void writesAreLimitedAndSmallAfterARangeQuery() {
+        StateStores stores = open(growing);
+        assertThat(update(stores, 15_000, 4).unwritten).isEqualTo(8 * OWN_ENTRIES + 1);
+
+        stores.store("s").all().close();
+        commitIfFull(stores);
+
+        assertThat(update(stores, 15_000, 1).unwritten).isEqualTo(OWN_ENTRIES + 1);
+    }
+
+    @Test
+    void writesAreSmallIfTheKeysDoNotFitIntoTheLargestCache() {
+        StateStores stores = open(growing);
+        update(stores, 20_000, 4);
+
+        assertThat(update(stores, 20_000, 1).unwritten).isEqualTo(OWN_ENTRIES + 1);
+    }
+
+    @Test
+    void anIdleStoreGivesHalfOfThePoolToAnotherOneAndTheRestWhenItIsClosed() {
+        StateStores first = open(growing);
+        StateStores second = open(growing);
+        update(first, 15_000, 4);
+
+        assertThat(update(second, 20_000, 3).bytes).isEqualTo(OWN_BYTES + POOL_BYTES / 2 + ENTRY_BYTES);
+        commitIfFull(first);
+        assertThat(first.store("s").cacheBytes()).isLessThan(OWN_BYTES + POOL_BYTES / 2);
+
+        first.close();
+        assertThat(update(second, 20_000, 2).bytes).isEqualTo(OWN_BYTES + POOL_BYTES + ENTRY_BYTES);
+    }
+
+    @Test
+    void aScarceHeapGetsItsMemoryBack() {
+        StateStores stores = open(growing);
+        update(stores, 15_000, 4);
+
+        heap = HeapState.SCARCE;
+        stores.commit(Map.of("s", offset));
+
+        assertThat(stores.store("s").arena().length).isLessThan(OWN_BYTES);
+        heap = HeapState.USED;
+        assertThat(update(stores, 15_000, 2).bytes).isLessThanOrEqualTo(OWN_BYTES + ENTRY_BYTES);
+    }
+
+    @Test
+    void valuesThatGrowCountAsUncommitted() {
+        StateStores stores = open(new CacheSize(POOL_BYTES, OWN_BYTES, null));
+        stores.store("s").put(new byte[1], new byte[1]);
+
+        stores.store("s").put(new byte[1], new byte[OWN_BYTES]);
+
+        assertThat(stores.isFull()).isTrue();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3})
+    void aCacheThatGrowsAndShrinksEqualsASortedMap(long seed) {
+        Random random = new Random(seed);
+        StoreWalk walk = new StoreWalk(random, 300);
+        StateStores stores = open(new CacheSize(2_000, 2_000, pool));
+        RawStore store = stores.store("s");
+        store.keepCommittedValues();
+        NavigableMap<byte[], byte[]> committed = walk.snapshot();
+        for (int i = 0; i < 1_000; i++) {
+            heap = random.nextInt(20) == 0 ? HeapState.SCARCE : HeapState.FREE;
+            if (random.nextInt(50) == 0) {
+                // The arena becomes so large that the next trim replaces it.
+                store.put(new byte[0], new byte[300_000]);
+                store.delete(new byte[0]);
+            }
+            walk.step(store);
+            walk.compareCommitted(store, committed);
+            if (stores.isFull()) {
+                stores.commit(Map.of());
+                committed = walk.snapshot();
+            }
+        }
+        walk.compare(store);
+    }
+
+    private static StateStores open(CacheSize size) {
+        StoreSpec spec = new StoreSpec("s", ValueLayout.PLAIN, true).withType(StoreType.BuiltIn.PERSISTENT);
+        return new StateStores(List.of(spec), new MemoryBackend(1), size);
+    }
+
+    private record Peak(long bytes, int uncommitted, long unwritten) {}
+
+    /** Reads and writes all keys in turn, and commits as the engine does. */
+    private Peak update(StateStores stores, int keys, int rounds) {
+        RawStore store = stores.store("s");
+        Peak peak = new Peak(0, 0, 0);
+        for (int i = 0; i < keys * rounds; i++) {
+            int slot = store.slot(ByteBuffer.allocate(4).putInt(i % keys).array(), 0, 4);
+            store.load();
+            store.put(slot, new byte[8], 0, 8);
+            offset++;
+            peak = new Peak(
+                    Math.max(peak.bytes, store.cacheBytes()),
+                    Math.max(peak.uncommitted, store.dirtyCount()),
+                    Math.max(peak.unwritten, offset - stores.position("s")));
+            commitIfFull(stores);
+        }
+        return peak;
+    }
+
+    private void commitIfFull(StateStores stores) {
+        if (stores.isFull()) {
+            stores.commit(Map.of("s", offset));
+        }
+    }
+}
