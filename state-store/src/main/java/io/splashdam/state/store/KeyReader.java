@@ -4,13 +4,14 @@ import io.splashdam.state.ExternalStore;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateCursor;
+import io.splashdam.state.StoreShape;
 import io.splashdam.state.cache.CacheLimit;
 import io.splashdam.state.cache.StoreCache;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ public final class KeyReader {
     /** The number of unwritten slots in {@link #sortedUnwritten}. The next range query adds the others. */
     private int sortedCount;
 
-    /** The thread that is in {@link #isolated}. Each thread compares it only with itself. */
+    /** The thread that is in {@link #readCommitted}. Each thread compares it only with itself. */
     private @Nullable Thread committedReader;
 
     KeyReader(int index, StateBackend backend, StoreCache cache, CacheLimit limit, CachedObjects objects, BackendLookup lookup) {
@@ -46,13 +47,21 @@ public final class KeyReader {
         this.lookup = lookup;
     }
 
-    /** Runs a query, which sees only committed values if {@code isCommitted} is true. */
-    <R> R isolated(boolean isCommitted, Supplier<R> query) {
+    /** Implements {@link RawStore#readCommitted}. */
+    <R> R readCommitted(RawStore store, Function<RawStore, R> query) {
+        // The segments and the expiry are read once, and must include the uncommitted entries.
+        if (store.spec().shape().kind() != StoreShape.Kind.KEY_VALUE) {
+            store.segments().last();
+        }
+        Expiry expiry = store.expiry();
+        if (expiry != null) {
+            expiry.restore();
+        }
         synchronized (cache) {
             Thread before = committedReader;
-            committedReader = isCommitted ? Thread.currentThread() : null;
+            committedReader = store.allowsCommittedReads() ? Thread.currentThread() : null;
             try {
-                return query.get();
+                return query.apply(store);
             } finally {
                 committedReader = before;
             }
@@ -182,5 +191,10 @@ public final class KeyReader {
             }
         }
         return count;
+    }
+
+    /** Returns the changelog offset at which a restore continues, or {@link StateBackend#NO_POSITION}. */
+    long position() {
+        return backend.position(index);
     }
 }

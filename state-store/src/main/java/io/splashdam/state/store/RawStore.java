@@ -50,7 +50,6 @@ public final class RawStore {
     private final BackendLookup lookup;
     private final KeyReader reader;
     private final WriteBack writeBack;
-
     private final @Nullable VersionChanges versionChanges;
     private final @Nullable ExternalStore external;
     private volatile boolean isOpen = true;
@@ -127,11 +126,6 @@ public final class RawStore {
         }
     }
 
-    /** Returns the changelog offset at which a restore continues, or {@link StateBackend#NO_POSITION}. */
-    long position() {
-        return backend.position(index);
-    }
-
     /** Returns the part of the cache that changes may fill. It depends on the settings only, so results may depend on it. */
     long maxUncommittedBytes() {
         return limit.uncommittedBytes();
@@ -198,14 +192,7 @@ public final class RawStore {
      * called. The query must not use slots. Other threads call this method within {@link #read}.
      */
     public <R> R readCommitted(Function<RawStore, R> query) {
-        // The segments and the expiry are read once, and must include the uncommitted entries.
-        if (spec.shape().kind() != StoreShape.Kind.KEY_VALUE) {
-            storeSegments.last();
-        }
-        if (expiry != null) {
-            expiry.restore();
-        }
-        return reader.isolated(allowsCommittedReads, () -> query.apply(this));
+        return reader.readCommitted(this, query);
     }
 
     /** Returns the reader for pages and for ranges that include expired entries. */

@@ -201,7 +201,7 @@ final class StoreSegments {
      */
     int nextSequence() {
         if (sequence < 0) {
-            sequence = (int) (Math.max(0L, store.position()) & Integer.MAX_VALUE);
+            sequence = (int) (Math.max(0L, store.reader().position()) & Integer.MAX_VALUE);
         }
         sequence = (sequence + 1) & Integer.MAX_VALUE;
         return sequence;
