@@ -26,7 +26,10 @@ class ArchitectureTest {
     static final ArchRule theContractKnowsNoBackend = noClasses()
             .that()
             .resideInAnyPackage(
-                    "io.splashdam.state", "io.splashdam.state.store", "io.splashdam.state.index", "io.splashdam.state.cache")
+                    "io.splashdam.state",
+                    "io.splashdam.state.store",
+                    "io.splashdam.state.index",
+                    "io.splashdam.state.cache")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

@@ -38,7 +38,13 @@ public final class KeyReader {
     /** The thread that is in {@link #readCommitted}. Each thread compares it only with itself. */
     private @Nullable Thread committedReader;
 
-    KeyReader(int index, StateBackend backend, StoreCache cache, CacheLimit limit, CachedObjects objects, BackendLookup lookup) {
+    KeyReader(
+            int index,
+            StateBackend backend,
+            StoreCache cache,
+            CacheLimit limit,
+            CachedObjects objects,
+            BackendLookup lookup) {
         this.index = index;
         this.backend = backend;
         this.cache = cache;
@@ -70,7 +76,8 @@ public final class KeyReader {
 
     /** Returns the {@link #entries} in reverse order. */
     StateCursor reverseEntries(byte @Nullable [] from, byte @Nullable [] to) {
-        return new MergedCursor(unwrittenBetween(from, to).descendingMap(), backend.reverseRange(index, from, to), true);
+        return new MergedCursor(
+                unwrittenBetween(from, to).descendingMap(), backend.reverseRange(index, from, to), true);
     }
 
     byte @Nullable [] value(byte[] key) {

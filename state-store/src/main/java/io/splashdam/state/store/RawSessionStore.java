@@ -60,8 +60,7 @@ public final class RawSessionStore extends SegmentedStore {
         long liveFromMs = Math.max(Math.max(0L, earliestEndMs), storeSegments.minRetainedMs());
         KeyTimeIndex index = storeSegments.index();
         if (index == null || !index.covers(liveFromMs)) {
-            try (SessionCursor cursor =
-                    cursor(key, key, earliestEndMs, latestStartMs, lastEndMs(latestStartMs))) {
+            try (SessionCursor cursor = cursor(key, key, earliestEndMs, latestStartMs, lastEndMs(latestStartMs))) {
                 while (cursor.next()) {
                     byte[] stored = cursor.storedKey();
                     into.add(store.slot(stored, 0, stored.length), cursor.endMs(), cursor.startMs());
@@ -175,7 +174,11 @@ public final class RawSessionStore extends SegmentedStore {
     }
 
     private SessionCursor cursor(
-            byte @Nullable [] fromKey, byte @Nullable [] toKey, long earliestEndMs, long latestStartMs, long lastEndMs) {
+            byte @Nullable [] fromKey,
+            byte @Nullable [] toKey,
+            long earliestEndMs,
+            long latestStartMs,
+            long lastEndMs) {
         long fromMs = Math.max(earliestEndMs, storeSegments.minRetainedMs());
         return new SessionCursor(store, fromKey, toKey, fromMs, latestStartMs, lastEndMs);
     }

@@ -27,17 +27,24 @@ public final class WindowCursor extends SegmentCursor {
 
     @Override
     StateCursor open(long segment) {
-        byte[] from = fromKey == null ? bound(segment, new byte[0], 0, false) : bound(segment, fromKey, isOneKey ? fromMs : 0L, isOneKey);
+        byte[] from = fromKey == null
+                ? bound(segment, new byte[0], 0, false)
+                : bound(segment, fromKey, isOneKey ? fromMs : 0L, isOneKey);
         byte[] to = null;
         if (isOneKey && toKey != null) {
-            to = toMs == Long.MAX_VALUE ? after(bound(segment, toKey, toMs, true)) : bound(segment, toKey, toMs + 1, true);
+            to = toMs == Long.MAX_VALUE
+                    ? after(bound(segment, toKey, toMs, true))
+                    : bound(segment, toKey, toMs + 1, true);
         }
-        return store.reader().range(
-                from,
-                to == null
-                        ? ByteBuffer.allocate(PREFIX_BYTES).putLong(segment + 1).array()
-                        : to,
-                isOneKey ? fromKey : null);
+        return store.reader()
+                .range(
+                        from,
+                        to == null
+                                ? ByteBuffer.allocate(PREFIX_BYTES)
+                                        .putLong(segment + 1)
+                                        .array()
+                                : to,
+                        isOneKey ? fromKey : null);
     }
 
     private static byte[] bound(long segment, byte[] key, long timeMs, boolean hasTime) {

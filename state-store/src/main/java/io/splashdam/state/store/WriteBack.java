@@ -29,7 +29,13 @@ final class WriteBack {
     private final @Nullable ExternalStore external;
     private volatile byte @Nullable [] deletedBelow;
 
-    WriteBack(RawStore store, int index, StoreCache cache, CacheLimit limit, CachedObjects objects, BackendLookup lookup) {
+    WriteBack(
+            RawStore store,
+            int index,
+            StoreCache cache,
+            CacheLimit limit,
+            CachedObjects objects,
+            BackendLookup lookup) {
         this.store = store;
         this.index = index;
         this.cache = cache;
@@ -110,8 +116,8 @@ final class WriteBack {
      */
     void writeTo(StateWrite write) {
         if (cache.dirtyCount() > 0) {
-            throw new IllegalStateException(
-                    "Expected store " + store.name() + " to have no uncommitted changes, but found " + cache.dirtyCount());
+            throw new IllegalStateException("Expected store " + store.name()
+                    + " to have no uncommitted changes, but found " + cache.dirtyCount());
         }
         byte[] below = deletedBelow;
         // The range deletion removes the entries below its bound.

@@ -75,8 +75,9 @@ final class EmbeddedTransaction implements OutputTransaction {
     public PendingCommit beginCommit(Runnable onCompletion) {
         BufferedOutputs.Finished finished = buffered.finish();
         Embedded.removeDeleted(client, offsets);
-        CompletableFuture<long[]> result =
-                producer == null ? appendThenCommit(finished.batches()) : commitAtomically(producer, finished.batches());
+        CompletableFuture<long[]> result = producer == null
+                ? appendThenCommit(finished.batches())
+                : commitAtomically(producer, finished.batches());
         buffered.switchBuffers();
         offsets.clear();
         metadata.clear();
@@ -94,7 +95,8 @@ final class EmbeddedTransaction implements OutputTransaction {
         };
     }
 
-    private CompletableFuture<long[]> commitAtomically(LocalTransactionalProducer transaction, List<TopicBatches> batches) {
+    private CompletableFuture<long[]> commitAtomically(
+            LocalTransactionalProducer transaction, List<TopicBatches> batches) {
         transaction.begin();
         for (TopicBatches part : batches) {
             transaction.append(part.topic(), part.partition(), part.batches());

@@ -87,6 +87,22 @@ public final class LogConfigBuilder {
     }
 
     public LogConfig build() {
-        return new LogConfig(durability, segmentBytes, base.segmentMs(), base.segmentJitterMs(), indexIntervalBytes, base.segmentIndexBytes(), retentionMs, retentionBytes, base.maxMessageBytes(), fileDeleteDelayMs, base.flushMessages(), base.flushMs(), base.timestampType(), compact, delete, compaction);
+        return new LogConfig(
+                durability,
+                segmentBytes,
+                base.segmentMs(),
+                base.segmentJitterMs(),
+                indexIntervalBytes,
+                base.segmentIndexBytes(),
+                retentionMs,
+                retentionBytes,
+                base.maxMessageBytes(),
+                fileDeleteDelayMs,
+                base.flushMessages(),
+                base.flushMs(),
+                base.timestampType(),
+                compact,
+                delete,
+                compaction);
     }
 }

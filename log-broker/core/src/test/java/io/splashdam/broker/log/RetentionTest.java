@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 class RetentionTest {
     @Test
     void retentionBySizeKeepsAtLeastTheConfiguredBytes() {
-        LogConfig config = LogConfigBuilder.fromDefaults().withRetention(-1, 250, 0).build();
+        LogConfig config =
+                LogConfigBuilder.fromDefaults().withRetention(-1, 250, 0).build();
         List<Retention.Candidate> rolled = List.of(
                 new Retention.Candidate(10, 100, false),
                 new Retention.Candidate(20, 100, false),
@@ -19,7 +20,8 @@ class RetentionTest {
 
     @Test
     void retentionByTimeStopsAtTheFirstSegmentThatHasNotExpired() {
-        LogConfig config = LogConfigBuilder.fromDefaults().withRetention(5, -1, 0).build();
+        LogConfig config =
+                LogConfigBuilder.fromDefaults().withRetention(5, -1, 0).build();
         List<Retention.Candidate> rolled = List.of(
                 new Retention.Candidate(10, 1, true),
                 new Retention.Candidate(20, 1, false),

@@ -97,7 +97,11 @@ class FullDiskRingTest {
     private static LogDirectory open(Disk disk) throws IOException {
         LogDirectory directory = LogDirectory.open(
                 disk, new LogDirectoryConfig(1, JOURNAL_BYTES), InstantSource.system(), new Random(1));
-        directory.recover(Map.of(ID, LogConfigBuilder.fromDefaults().withSegmentBytes(10_000).build()), id -> false);
+        directory.recover(
+                Map.of(
+                        ID,
+                        LogConfigBuilder.fromDefaults().withSegmentBytes(10_000).build()),
+                id -> false);
         return directory;
     }
 

@@ -55,7 +55,8 @@ class RingTest {
         LogDirectory directory =
                 LogDirectory.open(disk, new LogDirectoryConfig(1, 1 << 20), InstantSource.system(), new Random(1));
         toClose.add(directory);
-        LogConfig config = LogConfigBuilder.fromDefaults().withDurability(Durability.FSYNC).build();
+        LogConfig config =
+                LogConfigBuilder.fromDefaults().withDurability(Durability.FSYNC).build();
         directory.recover(Map.of(ID, config, OTHER, config), id -> false);
         return directory;
     }

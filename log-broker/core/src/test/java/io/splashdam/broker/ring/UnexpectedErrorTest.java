@@ -44,7 +44,10 @@ class UnexpectedErrorTest {
     private static final TopicIdPartition OTHER = new TopicIdPartition(new UUID(1, 1), "t", 1);
     private static final Map<TopicIdPartition, LogConfig> LOGS = Map.of(
             ID, LogConfigBuilder.fromDefaults().withDurability(Durability.FSYNC).build(),
-            OTHER, LogConfigBuilder.fromDefaults().withDurability(Durability.FSYNC).build());
+            OTHER,
+                    LogConfigBuilder.fromDefaults()
+                            .withDurability(Durability.FSYNC)
+                            .build());
     private static final RingLimits LIMITS = new RingLimits(64, 1 << 20, 256 << 10, 64 << 10, 4 << 10, 20);
 
     /** The first file of the journal. The checkpointer prepares the next one meanwhile. */

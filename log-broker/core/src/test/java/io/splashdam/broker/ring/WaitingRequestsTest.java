@@ -52,7 +52,13 @@ class WaitingRequestsTest {
         directory = LogDirectory.open(
                 new FileDisk(path), new LogDirectoryConfig(1, 1 << 20), InstantSource.system(), new Random(1));
         // Without a force for each group, because the forces would take nearly all the time.
-        directory.recover(Map.of(ID, LogConfigBuilder.fromDefaults().withDurability(Durability.OS).build()), id -> false);
+        directory.recover(
+                Map.of(
+                        ID,
+                        LogConfigBuilder.fromDefaults()
+                                .withDurability(Durability.OS)
+                                .build()),
+                id -> false);
         partition = new Partition(directory.log(ID.topicId(), 0), 0);
     }
 

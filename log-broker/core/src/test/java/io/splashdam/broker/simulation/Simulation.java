@@ -496,11 +496,15 @@ final class Simulation {
                 .withDurability(random.nextInt(3) == 0 ? Durability.OS : Durability.FSYNC)
                 .withSegmentBytes(2000 + random.nextInt(6000))
                 .withIndexIntervalBytes(random.nextInt(1000))
-                .withRetention(random.nextInt(4000), -1, random.nextInt(500)).build();
+                .withRetention(random.nextInt(4000), -1, random.nextInt(500))
+                .build();
         if (random.nextInt(2) == 0) {
             long minLagMs = random.nextInt(3) == 0 ? random.nextInt(500) : 0;
-            topic = LogConfigBuilder.from(topic).withCompaction(
-                    new CompactionConfig(0, minLagMs, Long.MAX_VALUE, random.nextInt(2000)), random.nextInt(3) == 0).build();
+            topic = LogConfigBuilder.from(topic)
+                    .withCompaction(
+                            new CompactionConfig(0, minLagMs, Long.MAX_VALUE, random.nextInt(2000)),
+                            random.nextInt(3) == 0)
+                    .build();
         }
         History history = new History(id, topic);
         for (int i = random.nextInt(2); i >= 0; i--) {

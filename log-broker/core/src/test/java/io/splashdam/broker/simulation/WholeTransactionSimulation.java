@@ -141,7 +141,8 @@ final class WholeTransactionSimulation {
         LogConfig topic = LogConfigBuilder.fromDefaults()
                 .withDurability(isOs ? Durability.OS : Durability.FSYNC)
                 .withSegmentBytes(2_000 + random.nextInt(6_000))
-                .withIndexIntervalBytes(random.nextInt(1_000)).build();
+                .withIndexIntervalBytes(random.nextInt(1_000))
+                .build();
         for (int i = 0; i < count; i++) {
             expected.put(new TopicIdPartition(id, name, i), topic);
         }

@@ -78,7 +78,9 @@ public final class ChangelogExpiry {
 
     /** A processor may put windows that begin long after their events, whose times the changelog has. */
     private static long streamTimeOf(RawStore store, Task task) {
-        return store.external() == null ? Math.min(store.time().streamTimeMs(), task.streamTimeMs()) : task.streamTimeMs();
+        return store.external() == null
+                ? Math.min(store.time().streamTimeMs(), task.streamTimeMs())
+                : task.streamTimeMs();
     }
 
     private void addExpired(RawStore store, TopicPartition changelog, long timeMs, Map<TopicPartition, Long> expired) {

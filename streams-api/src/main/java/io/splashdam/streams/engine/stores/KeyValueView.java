@@ -29,7 +29,7 @@ class KeyValueView<K, V> implements KeyRanges<K, V>, TaskStore {
     private final ValueForm form;
     private final Codec<K> keySerde;
     private final Codec<V> valueSerde;
-    
+
     /** Null if the view is read-only. */
     private final @Nullable StoreValues writable;
 

@@ -44,7 +44,8 @@ public record ProvidedStores(
 
     /** Returns a copy with another isolation level. */
     ProvidedStores readOnly(IsolationLevel chosen) {
-        return new ProvidedStores(partitions, ofKey, form, Objects.requireNonNull(chosen, "isolationLevel cannot be null"));
+        return new ProvidedStores(
+                partitions, ofKey, form, Objects.requireNonNull(chosen, "isolationLevel cannot be null"));
     }
 
     /** Returns the first result for a key that is not null. */

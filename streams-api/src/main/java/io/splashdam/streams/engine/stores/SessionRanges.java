@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** Implements the range queries of a session store by key with one method. */
 interface SessionRanges<K, V> extends SessionStore<K, V> {
     /** Returns the sessions of some keys that overlap an interval. All bounds are inclusive; null removes a bound. */
-    KeyValueIterator<Windowed<K>, V> find(@Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs, boolean isBackward);
+    KeyValueIterator<Windowed<K>, V> find(
+            @Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs, boolean isBackward);
 
     @Override
     default KeyValueIterator<Windowed<K>, V> fetch(K key) {
@@ -27,7 +28,8 @@ interface SessionRanges<K, V> extends SessionStore<K, V> {
     }
 
     @Override
-    default KeyValueIterator<Windowed<K>, V> findSessions(@Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs) {
+    default KeyValueIterator<Windowed<K>, V> findSessions(
+            @Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs) {
         return find(keyFrom, keyTo, earliestEndMs, latestStartMs, false);
     }
 
@@ -37,7 +39,8 @@ interface SessionRanges<K, V> extends SessionStore<K, V> {
     }
 
     @Override
-    default KeyValueIterator<Windowed<K>, V> backwardFindSessions(@Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs) {
+    default KeyValueIterator<Windowed<K>, V> backwardFindSessions(
+            @Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs) {
         return find(keyFrom, keyTo, earliestEndMs, latestStartMs, true);
     }
 

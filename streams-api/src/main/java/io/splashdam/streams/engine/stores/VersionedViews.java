@@ -73,7 +73,10 @@ final class VersionedViews {
 
         @Override
         public long put(Object key, @Nullable Object value, long timestamp) {
-            return put(access.keyBytes(key), timestamp, value == null ? null : SerdeMismatch.bytes(access.values(), value));
+            return put(
+                    access.keyBytes(key),
+                    timestamp,
+                    value == null ? null : SerdeMismatch.bytes(access.values(), value));
         }
 
         private long put(byte[] key, long timestamp, byte @Nullable [] value) {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Implements all range queries of a window store with one method. */
 interface WindowRanges<K, V> extends WindowStore<K, V> {
     /** Returns the windows of some keys that start between two times. All bounds are inclusive; null removes a bound. */
-    KeyValueIterator<Windowed<K>, V> find(@Nullable K keyFrom, @Nullable K keyTo, long fromMs, long toMs, boolean isBackward);
+    KeyValueIterator<Windowed<K>, V> find(
+            @Nullable K keyFrom, @Nullable K keyTo, long fromMs, long toMs, boolean isBackward);
 
     @Override
     default WindowStoreIterator<V> fetch(K key, long timeFromMs, long timeToMs) {
@@ -19,7 +20,8 @@ interface WindowRanges<K, V> extends WindowStore<K, V> {
     }
 
     @Override
-    default KeyValueIterator<Windowed<K>, V> fetch(@Nullable K keyFrom, @Nullable K keyTo, long timeFromMs, long timeToMs) {
+    default KeyValueIterator<Windowed<K>, V> fetch(
+            @Nullable K keyFrom, @Nullable K keyTo, long timeFromMs, long timeToMs) {
         return find(keyFrom, keyTo, timeFromMs, timeToMs, false);
     }
 
@@ -39,7 +41,8 @@ interface WindowRanges<K, V> extends WindowStore<K, V> {
     }
 
     @Override
-    default KeyValueIterator<Windowed<K>, V> backwardFetch(@Nullable K keyFrom, @Nullable K keyTo, long timeFromMs, long timeToMs) {
+    default KeyValueIterator<Windowed<K>, V> backwardFetch(
+            @Nullable K keyFrom, @Nullable K keyTo, long timeFromMs, long timeToMs) {
         return find(keyFrom, keyTo, timeFromMs, timeToMs, true);
     }
 

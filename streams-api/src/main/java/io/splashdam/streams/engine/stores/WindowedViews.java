@@ -73,7 +73,8 @@ final class WindowedViews {
         }
 
         @Override
-        public KeyValueIterator<Windowed<K>, V> find(@Nullable K keyFrom, @Nullable K keyTo, long fromMs, long toMs, boolean isBackward) {
+        public KeyValueIterator<Windowed<K>, V> find(
+                @Nullable K keyFrom, @Nullable K keyTo, long fromMs, long toMs, boolean isBackward) {
             return entries.find(keyFrom, keyTo, fromMs, toMs, isBackward);
         }
 
@@ -155,7 +156,8 @@ final class WindowedViews {
         }
 
         @Override
-        public KeyValueIterator<Windowed<K>, V> find(@Nullable K keyFrom, @Nullable K keyTo, long fromMs, long toMs, boolean isBackward) {
+        public KeyValueIterator<Windowed<K>, V> find(
+                @Nullable K keyFrom, @Nullable K keyTo, long fromMs, long toMs, boolean isBackward) {
             return entries.find(keyFrom, keyTo, fromMs, toMs, isBackward);
         }
 

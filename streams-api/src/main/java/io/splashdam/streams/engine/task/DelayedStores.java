@@ -33,7 +33,8 @@ final class DelayedStores {
     Set<String> of(SubTopology part) {
         Function<String, Stream<String>> children =
                 node -> part.childrenOf(node).stream().map(TopologyNode::name);
-        Set<String> behind = Reachable.from(holdingNodes.stream().flatMap(children).toList(), children);
+        Set<String> behind =
+                Reachable.from(holdingNodes.stream().flatMap(children).toList(), children);
         Set<String> delayed = new HashSet<>();
         for (TopologyNode node : part.nodes()) {
             if (node instanceof ProcessorNode processor && behind.contains(node.name())) {

@@ -316,8 +316,9 @@ public final class TaskBuilder {
             node.stores().stream()
                     .filter(name ->
                             part.stores().stream().anyMatch(spec -> spec.name().equals(name)))
-                    .forEach(name ->
-                            stores.store(name).time().setClock(taskProgress.clock().of(node.name())::timeOf));
+                    .forEach(name -> stores.store(name)
+                            .time()
+                            .setClock(taskProgress.clock().of(node.name())::timeOf));
         }
         if (environment.order().isBackfill() && closesByTime(node)) {
             taskProgress.clock().of(node.name()).stop(taskProgress.operatorTimes());

@@ -162,16 +162,14 @@ final class Observers {
                 ? !application.topology().isRepartition(sink.topic())
                 : node.part.subTopology().childrenOf(node.name).isEmpty();
         return isLast
-                && Reachable.from(List.of(node), each -> keepsState(each) ? Stream.empty() : parents(each))
-                        .stream()
+                && Reachable.from(List.of(node), each -> keepsState(each) ? Stream.empty() : parents(each)).stream()
                         .anyMatch(this::isRepartitioned);
     }
 
     /** Returns true for a source that can get the records of one key from several tasks. */
     private boolean isRepartitioned(Node node) {
         List<Node> sinks = nodes.get(node) instanceof SourceNode ? before(node).toList() : List.of();
-        return sinks.size() > 1
-                || Reachable.from(sinks, this::parents).stream().anyMatch(this::movesKeys);
+        return sinks.size() > 1 || Reachable.from(sinks, this::parents).stream().anyMatch(this::movesKeys);
     }
 
     private boolean movesKeys(Node node) {

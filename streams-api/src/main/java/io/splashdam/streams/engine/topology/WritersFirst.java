@@ -55,7 +55,7 @@ public final class WritersFirst {
 
     /** Returns a part, followed by all that its records can reach. */
     public static <T> List<T> downstream(T first, List<T> among, BiPredicate<T, T> feeds) {
-        return List.copyOf(
-                Reachable.from(List.of(first), part -> among.stream().filter(other -> feeds.test(part, other))));
+        return List.copyOf(Reachable.from(
+                List.of(first), part -> among.stream().filter(other -> feeds.test(part, other))));
     }
 }

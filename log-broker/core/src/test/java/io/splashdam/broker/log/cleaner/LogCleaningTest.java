@@ -35,8 +35,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * restarts.
  */
 class LogCleaningTest {
-    private static final LogConfig COMPACTED =
-            LogConfigBuilder.from(LogFixture.FSYNC).withCompaction(new CompactionConfig(0.1, 0, Long.MAX_VALUE, 1_000), false).build();
+    private static final LogConfig COMPACTED = LogConfigBuilder.from(LogFixture.FSYNC)
+            .withCompaction(new CompactionConfig(0.1, 0, Long.MAX_VALUE, 1_000), false)
+            .build();
     private static final CleanerConfig MEMORY = new CleanerConfig(1 << 20, 4096);
     private static final long NOW_MS = 2_000_000;
 
@@ -156,7 +157,8 @@ class LogCleaningTest {
         clean(logFixture);
         Object first = firstFile();
         // This size is too small for merging the segment with another one.
-        logFixture.log.reconfigure(LogConfigBuilder.from(COMPACTED).withSegmentBytes(2000).build());
+        logFixture.log.reconfigure(
+                LogConfigBuilder.from(COMPACTED).withSegmentBytes(2000).build());
 
         fill(logFixture, 30);
         LogCleaning cleaning = clean(logFixture);

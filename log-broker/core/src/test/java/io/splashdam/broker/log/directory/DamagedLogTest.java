@@ -64,7 +64,9 @@ class DamagedLogTest {
 
     @Test
     void retentionContinuesAlthoughTheAgeOfASegmentIsUnknown() throws IOException {
-        LogConfig config = LogConfigBuilder.from(LogFixture.FSYNC).withRetention(1_000, -1, 0).build();
+        LogConfig config = LogConfigBuilder.from(LogFixture.FSYNC)
+                .withRetention(1_000, -1, 0)
+                .build();
         LogFixture first = new LogFixture(disk, config);
         for (int i = 0; i < 4; i++) {
             // Each batch fills a segment.
@@ -80,7 +82,8 @@ class DamagedLogTest {
         assertThat(node.log.startOffset()).isEqualTo(2);
         assertThat(node.log.damage().offset()).isEqualTo(2);
 
-        node.log.reconfigure(LogConfigBuilder.from(config).withRetention(1_000, 3_000, 0).build());
+        node.log.reconfigure(
+                LogConfigBuilder.from(config).withRetention(1_000, 3_000, 0).build());
         node.log.retention().maintain(10_000, 4);
 
         assertThat(node.log.startOffset()).isEqualTo(4);

@@ -20,8 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a copy of a snapshot can be opened, and contains the log as it was when the snapshot was taken. */
 class DirectorySnapshotTest {
-    private static final LogConfig COMPACTED =
-            LogConfigBuilder.from(LogFixture.FSYNC).withCompaction(new CompactionConfig(0.1, 0, Long.MAX_VALUE, 1_000), false).build();
+    private static final LogConfig COMPACTED = LogConfigBuilder.from(LogFixture.FSYNC)
+            .withCompaction(new CompactionConfig(0.1, 0, Long.MAX_VALUE, 1_000), false)
+            .build();
     private static final long NOW_MS = 2_000_000;
 
     @TempDir

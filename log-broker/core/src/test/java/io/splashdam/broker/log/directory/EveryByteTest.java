@@ -32,8 +32,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Damages each byte of each file of a stopped node. Readers must get the same as before, or an error. */
 @ExtendWith(QuietLogging.class)
 class EveryByteTest {
-    private static final LogConfig CONFIG =
-            LogConfigBuilder.from(LogFixture.FSYNC).withSegmentBytes(330).withIndexIntervalBytes(100).build();
+    private static final LogConfig CONFIG = LogConfigBuilder.from(LogFixture.FSYNC)
+            .withSegmentBytes(330)
+            .withIndexIntervalBytes(100)
+            .build();
     private static final LogDirectoryConfig CLUSTER = LogFixture.SMALL.inCluster("cluster");
     private static final int BATCHES = 12;
 

@@ -34,9 +34,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogDirectoryTest {
-    private static final LogConfig FSYNC =
-            LogConfigBuilder.fromDefaults().withSegmentBytes(4096).withIndexIntervalBytes(200).build();
-    private static final LogConfig OS = LogConfigBuilder.from(FSYNC).withDurability(Durability.OS).build();
+    private static final LogConfig FSYNC = LogConfigBuilder.fromDefaults()
+            .withSegmentBytes(4096)
+            .withIndexIntervalBytes(200)
+            .build();
+    private static final LogConfig OS =
+            LogConfigBuilder.from(FSYNC).withDurability(Durability.OS).build();
     private static final LogDirectoryConfig SMALL = new LogDirectoryConfig(1, null, 256 * 1024, 4, 8 * 1024, 10, 4, 2);
 
     private final TopicIdPartition id = new TopicIdPartition(new UUID(1, 2), "t", 0);
@@ -66,8 +69,12 @@ class LogDirectoryTest {
 
     @Test
     void tinyBatchesDoNotGetAnIndexEntryEach() throws IOException {
-        try (var directory =
-                recovered(new FileDisk(root), LogConfigBuilder.from(OS).withSegmentBytes(1 << 20).withIndexIntervalBytes(0).build())) {
+        try (var directory = recovered(
+                new FileDisk(root),
+                LogConfigBuilder.from(OS)
+                        .withSegmentBytes(1 << 20)
+                        .withIndexIntervalBytes(0)
+                        .build())) {
             for (int i = 0; i < 500; i++) {
                 append(directory, log(directory), 1, 1, i);
             }

@@ -23,9 +23,12 @@ import java.util.UUID;
 
 /** A data directory with one log, for tests. */
 public final class LogFixture {
-    public static final LogConfig FSYNC =
-            LogConfigBuilder.fromDefaults().withSegmentBytes(4096).withIndexIntervalBytes(200).build();
-    public static final LogConfig OS = LogConfigBuilder.from(FSYNC).withDurability(Durability.OS).build();
+    public static final LogConfig FSYNC = LogConfigBuilder.fromDefaults()
+            .withSegmentBytes(4096)
+            .withIndexIntervalBytes(200)
+            .build();
+    public static final LogConfig OS =
+            LogConfigBuilder.from(FSYNC).withDurability(Durability.OS).build();
     public static final LogDirectoryConfig SMALL = new LogDirectoryConfig(1, null, 256 * 1024, 4, 8 * 1024, 10, 4, 2);
     static final TopicIdPartition ID = new TopicIdPartition(new UUID(1, 2), "t", 0);
 

@@ -34,8 +34,9 @@ class OffsetsByTimeTest {
     private static final long SEED = Long.getLong("times.seed", 1);
     private static final int STEPS = 400;
     private static final int EPOCH = 3;
-    private static final LogConfig COMPACTED =
-            LogConfigBuilder.from(LogFixture.FSYNC).withCompaction(new CompactionConfig(0.01, 0, Long.MAX_VALUE, 1_000), false).build();
+    private static final LogConfig COMPACTED = LogConfigBuilder.from(LogFixture.FSYNC)
+            .withCompaction(new CompactionConfig(0.01, 0, Long.MAX_VALUE, 1_000), false)
+            .build();
 
     @TempDir
     Path root;

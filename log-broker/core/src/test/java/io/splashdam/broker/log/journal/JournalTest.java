@@ -135,8 +135,9 @@ class JournalTest {
      */
     @Test
     void aTransactionWithOldRecordsDoesNotRollTheSegment() throws IOException {
-        LogFixture logFixture =
-                new LogFixture(new FileDisk(root), LogConfigBuilder.fromDefaults().withDurability(Durability.FSYNC).build());
+        LogFixture logFixture = new LogFixture(
+                new FileDisk(root),
+                LogConfigBuilder.fromDefaults().withDurability(Durability.FSYNC).build());
         long nowMs = logFixture.log.config().segmentMs() * 10;
         for (int i = 0; i < 5; i++) {
             ByteBuffer batch = Batches.of(1, 10, i);

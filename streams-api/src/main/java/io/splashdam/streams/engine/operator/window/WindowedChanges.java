@@ -11,5 +11,4 @@ import io.splashdam.streams.engine.time.Emit;
  * @param requirements whether changes carry the values that they replace
  * @param isLateForwarded true if late records go to a node of their own; see {@link LateRecords}
  */
-public record WindowedChanges(Emit emit, TableRequirements requirements, boolean isLateForwarded) {
-}
+public record WindowedChanges(Emit emit, TableRequirements requirements, boolean isLateForwarded) {}
