@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.state.RawStore;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoredHeaders;
 import io.splashdam.state.VersionChanges;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.HeadersCodec;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.state.RawStore;
-import io.splashdam.state.StateStores;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.metrics.CallMeter;
 import io.splashdam.streams.engine.metrics.TaskMeter;
