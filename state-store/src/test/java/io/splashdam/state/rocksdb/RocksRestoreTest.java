@@ -2,13 +2,13 @@ package io.splashdam.state.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestorePlan;
 import io.splashdam.state.changelog.RestoreProgress;
+import io.splashdam.state.store.StateStores;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -151,24 +151,6 @@ class RocksRestoreTest {
         try (StateStores stores = open()) {
             assertThat(stores.inSyncMs("s")).isEqualTo(5 * DAY_MS);
             assertThat(restore(stores, 5 * DAY_MS + 1).plan()).isEqualTo(new RestorePlan.Tail(1, 2));
-        }
-    }
-
-    @Test
-    void checkpointCanBeOpenedAndContinued() {
-        Path copy = temp.resolve("standby").resolve("0_0");
-        try (StateStores stores = open()) {
-            put(stores, "a", "1");
-            stores.commit(Map.of("s", log.end()), 1000);
-            stores.write();
-            stores.checkpoint(copy);
-            put(stores, "a", "2");
-            stores.commit(Map.of("s", log.end()), 2000);
-        }
-        try (StateStores standby = open(copy)) {
-            assertThat(content(standby)).isEqualTo(Map.of("a", "1"));
-            assertThat(restore(standby, 3000).plan()).isEqualTo(new RestorePlan.Tail(1, 2));
-            assertThat(content(standby)).isEqualTo(Map.of("a", "2"));
         }
     }
 

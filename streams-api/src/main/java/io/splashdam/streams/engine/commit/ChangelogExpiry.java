@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.commit;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.RawStore;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ChangelogSettings;
@@ -78,7 +78,9 @@ public final class ChangelogExpiry {
 
     /** A processor may put windows that begin long after their events, whose times the changelog has. */
     private static long streamTimeOf(RawStore store, Task task) {
-        return store.external() == null ? Math.min(store.streamTimeMs(), task.streamTimeMs()) : task.streamTimeMs();
+        return store.external() == null
+                ? Math.min(store.time().streamTimeMs(), task.streamTimeMs())
+                : task.streamTimeMs();
     }
 
     private void addExpired(RawStore store, TopicPartition changelog, long timeMs, Map<TopicPartition, Long> expired) {

@@ -1,9 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.InputPosition;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreFormat;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
@@ -11,6 +9,8 @@ import io.splashdam.state.ValueLayout;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.state.rocksdb.RocksBackend;
 import io.splashdam.state.rocksdb.RocksMemory;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.errors.InvalidStateStoreException;
@@ -122,15 +122,15 @@ abstract class BytesStore implements StateStore {
         opened.commit(Map.of(name(), writes));
     }
 
-    /** Returns the access to this store that the iterators of windows and sessions need. */
-    final WindowEntries<Bytes, byte[]> windowEntries(long windowSizeMs) {
-        WindowEntries.Asked locked = new WindowEntries.Asked() {
+    /** Returns an access that reads this store while it holds the lock. */
+    final StoreAccess access() {
+        SharedStore locked = new SharedStore() {
             @Override
-            public <R> R ask(int part, Function<RawStore, R> query) {
-                return read(query);
+            public <R> R read(Function<RawStore, R> query) {
+                return BytesStore.this.read(query);
             }
         };
-        return new WindowEntries<>(1, locked, KEYS, VALUES, windowSizeMs);
+        return StoreAccess.ofShared(spec, locked, KEYS, VALUES, windowSizeMs());
     }
 
     @Override
@@ -147,14 +147,7 @@ abstract class BytesStore implements StateStore {
     /** Runs Kafka's queries, with serialized keys and values. */
     @Override
     public <R> QueryResult<R> query(Query<R> query, PositionBound positionBound, QueryConfig config) {
-        SharedStore locked = new SharedStore() {
-            @Override
-            public <T> T read(Function<RawStore, T> reader) {
-                return BytesStore.this.read(reader);
-            }
-        };
-        return StoreViews.of(StoreAccess.ofShared(spec, locked, KEYS, VALUES, windowSizeMs()), ValueForm.PLAIN)
-                .query(query, positionBound, config);
+        return StoreViews.of(access(), ValueForm.PLAIN).query(query, positionBound, config);
     }
 
     /** Returns the size of the windows of a window store. */

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.KeyRange;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.processor.StateRestoreCallback;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.TimestampedBytesStore;
@@ -39,7 +39,7 @@ class KeyValueBytesStore extends BytesStore implements KeyValueBytes {
 
     @Override
     public KeyValueIterator<Bytes, byte[]> entries(KeyRange keys) {
-        return new KeyValuePages<>(1, (part, query) -> read(query), keys, KEYS, VALUES, true);
+        return PagedEntries.of(access(), keys, KEYS, VALUES);
     }
 
     @Override

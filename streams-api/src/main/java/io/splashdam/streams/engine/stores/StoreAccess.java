@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.HeadersCodec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
@@ -31,8 +31,7 @@ public record StoreAccess(
         Codec<Object> keys,
         Codec<Object> values,
         long windowSizeMs,
-        boolean isCommitted)
-        implements WindowEntries.Asked {
+        boolean isCommitted) {
 
     /** Returns the access of a store's own thread. */
     public static StoreAccess ofTask(RawStore store, Codec<?> keys, Codec<?> values, long windowSizeMs) {
@@ -68,11 +67,6 @@ public record StoreAccess(
         return partition.read(isCommitted ? store -> store.readCommitted(query) : query);
     }
 
-    @Override
-    public <R> R ask(int part, Function<RawStore, R> query) {
-        return read(query);
-    }
-
     /** Returns the store for a change, or throws an {@link UnsupportedOperationException}. */
     RawStore forWriting() {
         if (writable == null) {
@@ -88,9 +82,7 @@ public record StoreAccess(
 
     /** Returns a serialized key for a query. */
     byte[] keyBytes(Object key) {
-        ByteSink sink = new ByteSink(64);
-        SerdeMismatch.write(keys, key, sink);
-        return Arrays.copyOf(sink.array(), sink.size());
+        return SerdeMismatch.bytes(keys, key);
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.typed.TypedStore;
 import io.splashdam.streams.processor.StateStore;
@@ -72,7 +72,7 @@ public final class StoreViews {
 
     private static StateStore of(StoreAccess access, ValueForm form, Runnable dropped) {
         return switch (access.spec().shape().kind()) {
-            case KEY_VALUE -> access.writable() != null ? KeyValueView.of(access, form) : SharedView.of(access, form);
+            case KEY_VALUE -> KeyValueView.of(access, form);
             case WINDOW -> WindowedViews.ofWindows(access, form);
             case SESSION -> WindowedViews.ofSessions(access, form);
             case VERSIONED -> VersionedViews.ofPartition(access, dropped);

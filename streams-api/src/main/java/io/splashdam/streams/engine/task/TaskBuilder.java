@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.state.RawStore;
-import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.TaskMeter;
@@ -316,8 +316,9 @@ public final class TaskBuilder {
             node.stores().stream()
                     .filter(name ->
                             part.stores().stream().anyMatch(spec -> spec.name().equals(name)))
-                    .forEach(name ->
-                            stores.store(name).setClock(taskProgress.clock().of(node.name())::timeOf));
+                    .forEach(name -> stores.store(name)
+                            .time()
+                            .setClock(taskProgress.clock().of(node.name())::timeOf));
         }
         if (environment.order().isBackfill() && closesByTime(node)) {
             taskProgress.clock().of(node.name()).stop(taskProgress.operatorTimes());

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawWindowStore;
+import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.Operator;
@@ -63,7 +63,7 @@ public final class JoinBuffer implements Operator {
             store.useWatermarks();
         }
         taskProgress.keepTime(side.store(), store::streamTimeMs, store::advance);
-        store.entries().addKeptTime(store::streamTimeMs);
+        store.entries().time().addKeptTime(store::streamTimeMs);
         this.keySerde = context.keyCodec(side.store(), side.keySerde());
         this.valueSerde = context.valueCodec(side.store(), side.valueSerde());
     }

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator.join;
 
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
-import io.splashdam.state.VersionedStore;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.VersionedStore;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
@@ -58,7 +58,7 @@ public final class StreamTableJoin implements Operator {
                 keyOf == null ? table.stores().stream().map(context::store).toList() : List.of();
         this.early = new EarlyRecords(stores, drops);
         this.histories = stores.stream()
-                .filter(store -> store.hasClock() && store.spec().shape().kind() == StoreShape.Kind.VERSIONED)
+                .filter(store -> store.time().hasClock() && store.spec().shape().kind() == StoreShape.Kind.VERSIONED)
                 .map(VersionedStore::new)
                 .toList();
         this.keyOf = keyOf;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
+import io.splashdam.state.store.RawStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,10 +28,6 @@ final class WaitingRecords {
 
     WaitingRecords(RawStore store) {
         this.store = store;
-    }
-
-    RawStore store() {
-        return store;
     }
 
     private byte[] composed(long timestampMs, boolean isLeft, byte[] key) {

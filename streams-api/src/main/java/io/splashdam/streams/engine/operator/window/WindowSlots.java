@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.RawWindowStore;
+import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
@@ -117,10 +117,6 @@ final class WindowSlots {
     /** Writes stream time to the store. Returns true if it has changed. */
     boolean writeTime() {
         return store.storeStreamTime();
-    }
-
-    long streamTimeMs() {
-        return streamTimeMs;
     }
 
     /** Returns the time up to which windows are closed: a window is closed if it ends at this time or earlier. */

@@ -11,9 +11,4 @@ import io.splashdam.streams.engine.time.Emit;
  * @param requirements whether changes carry the values that they replace
  * @param isLateForwarded true if late records go to a node of their own; see {@link LateRecords}
  */
-public record WindowedChanges(Emit emit, TableRequirements requirements, boolean isLateForwarded) {
-    /** Creates a configuration that does not forward late records. */
-    public WindowedChanges(Emit emit, TableRequirements requirements) {
-        this(emit, requirements, false);
-    }
-}
+public record WindowedChanges(Emit emit, TableRequirements requirements, boolean isLateForwarded) {}
