@@ -58,6 +58,44 @@
     <!-- The only place that names the address of the project. -->
     <splashdam.url>https://github.com/splashdam/splashdam</splashdam.url>
 
+    <!-- The public API, as packages (name/*) and single classes (Name.*). The Javadoc and tests/api use this list. -->
+    <public.api>
+      io/splashdam/broker/Splashdam.*,
+      io/splashdam/broker/NodeBuilder.*,
+      io/splashdam/broker/local/TopicAdmin.*,
+      io/splashdam/broker/cluster/TopicPartition.*,
+      io/splashdam/junit/*,
+      io/splashdam/streams/*,
+      io/splashdam/streams/embedded/*,
+      io/splashdam/streams/errors/*,
+      io/splashdam/streams/kstream/*,
+      io/splashdam/streams/query/*,
+      io/splashdam/streams/processor/*,
+      io/splashdam/streams/processor/api/*,
+      io/splashdam/streams/processor/assignment/*,
+      io/splashdam/streams/processor/assignment/assignors/*,
+      io/splashdam/streams/serde/*,
+      io/splashdam/streams/state/*,
+      io/splashdam/streams/test/*,
+      io/splashdam/streams/http/StateServer.*,
+      io/splashdam/schemas/serde/*,
+      io/splashdam/connect/*,
+      io/splashdam/connect/file/*,
+      io/splashdam/connect/format/*,
+      io/splashdam/connect/http/*,
+      io/splashdam/connect/jdbc/*,
+      io/splashdam/connect/topic/*,
+      io/splashdam/connect/pipeline/Pipeline.*,
+      io/splashdam/connect/pipeline/Sinks.*,
+      io/splashdam/connect/pipeline/Sources.*,
+      io/splashdam/connect/runtime/ConnectRunner.*,
+      io/splashdam/connect/runtime/ConnectSettings.*,
+      io/splashdam/connect/runtime/ConnectorState.*,
+      io/splashdam/connect/runtime/ConnectorStatus.*
+    </public.api>
+    <!-- Maven Central requires a Javadoc jar. A published module without public API sets "package", and gets one with its README. -->
+    <readme.as.javadoc.phase>none</readme.as.javadoc.phase>
+
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
@@ -347,8 +385,7 @@
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
-            <!-- The engine and the internals are not part of the API. -->
-            <excludePackageNames>*.engine.*:*.internals:*.internals.*</excludePackageNames>
+            <sourceFileIncludes>${public.api}</sourceFileIncludes>
             <!-- Without links to other documentation, so that it can be built offline. -->
             <detectJavaApiLink>false</detectJavaApiLink>
             <detectOfflineLinks>false</detectOfflineLinks>
@@ -423,6 +460,21 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
             <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>readme-as-javadoc</id>
+                <phase>${readme.as.javadoc.phase}</phase>
+                <goals><goal>jar</goal></goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <classesDirectory>${project.basedir}</classesDirectory>
+                  <includes><include>README.md</include></includes>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-gpg-plugin</artifactId><version>${gpg.plugin.version}</version>

@@ -12,6 +12,7 @@
   <properties>
     <!-- Most of these tests wait for brokers and browsers. -->
     <test.forks>${waiting.test.forks}</test.forks>
+    <readme.as.javadoc.phase>package</readme.as.javadoc.phase>
   </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>

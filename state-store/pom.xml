@@ -12,6 +12,7 @@
   <properties>
     <!-- The tests are independent of each other, and each uses one core. -->
     <test.forks>${waiting.test.forks}</test.forks>
+    <readme.as.javadoc.phase>package</readme.as.javadoc.phase>
   </properties>
   <dependencies>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>

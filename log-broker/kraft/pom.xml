@@ -9,6 +9,7 @@
   <artifactId>splashdam-kraft</artifactId>
   <name>Splashdam :: log-broker :: kraft</name>
   <description>The control plane of a cluster: Apache Kafka's Raft client and controller, and a broker's connection to them.</description>
+  <properties><readme.as.javadoc.phase>package</readme.as.javadoc.phase></properties>
   <dependencies>
     <!-- Optional, because the packaged jar contains relocated copies of their classes. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><optional>true</optional></dependency>

@@ -15,6 +15,7 @@
     <archunit.reads.libraries>true</archunit.reads.libraries>
     <!-- Netty tracks all buffers in tests. The class Leaks reports those that were not released. -->
     <module.test.args>-Dio.netty.leakDetection.level=paranoid -Dio.netty.customResourceLeakDetector=io.splashdam.server.net.Leaks$Detector</module.test.args>
+    <readme.as.javadoc.phase>package</readme.as.javadoc.phase>
   </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>

@@ -10,6 +10,7 @@
   <artifactId>splashdam-registry</artifactId>
   <name>Splashdam :: schema registry</name>
   <description>A schema registry with Confluent's REST API, in the process of a broker.</description>
+  <properties><readme.as.javadoc.phase>package</readme.as.javadoc.phase></properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>

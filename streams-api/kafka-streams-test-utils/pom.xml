@@ -101,6 +101,7 @@
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <sourcepath>${project.build.directory}/relocated-sources</sourcepath>
+              <sourceFileIncludes>org/apache/kafka/streams/**/*.java</sourceFileIncludes>
               <excludePackageNames>*.internals:*.internals.*</excludePackageNames>
               <additionalDependencies>
                 <additionalDependency><groupId>${project.groupId}</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></additionalDependency>
