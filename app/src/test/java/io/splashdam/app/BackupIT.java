@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.backup.BackupFile;
 import io.splashdam.broker.backup.Manifest;
@@ -62,12 +63,12 @@ class BackupIT {
                 CommandRun run = broker.run(command);
                 assertThat(run.exitCode()).as(run.err()).isZero();
             }
-            expected = splashdam.broker().image().security();
+            expected = Broker.of(splashdam).image().security();
             assertThat(backup().exitCode()).isZero();
         }
         assertThat(restore().exitCode()).isZero();
         try (Splashdam restored = Splashdam.open(restored())) {
-            assertThat(restored.broker().image().security()).isEqualTo(expected);
+            assertThat(Broker.of(restored).image().security()).isEqualTo(expected);
         }
     }
 
@@ -119,7 +120,8 @@ class BackupIT {
                             Long::sum));
             assertThat(committed.get("left")).isPositive().isEqualTo(committed.get("right"));
             assertThat(committedOffset(bootstrap)).isEqualTo(committed.get("left"));
-            assertThat(restored.client().cluster().topic("left").configs()).containsEntry("retention.ms", "123456789");
+            assertThat(Broker.of(restored).client().cluster().topic("left").configs())
+                    .containsEntry("retention.ms", "123456789");
         }
     }
 

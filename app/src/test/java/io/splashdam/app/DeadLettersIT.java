@@ -11,6 +11,7 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
@@ -345,7 +346,10 @@ class DeadLettersIT {
                     .add("splashdam.retry.origin", value)
                     .add(
                             "splashdam.retry.step",
-                            ("shop-charge-store/2/" + Embedded.on(broker).topicId("shop-charge-store-changelog"))
+                            ("shop-charge-store/2/"
+                                            + Embedded.on(broker)
+                                                    .unwrap(LogClient.class)
+                                                    .topicId("shop-charge-store-changelog"))
                                     .getBytes(UTF_8));
             var unused = producer.send(letter);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -79,7 +80,7 @@ class DoctorIT {
         var settings = Map.of(
                 "listeners", "PLAINTEXT://127.0.0.1:0", "advertised.listeners", "PLAINTEXT://kafka.invalid:9092");
         try (var splashdam = Splashdam.inMemory(settings)) {
-            int asked = splashdam.broker().listen("127.0.0.1", 0).port();
+            int asked = Broker.of(splashdam).listen("127.0.0.1", 0).port();
 
             var run = CommandRun.of("doctor", "127.0.0.1:" + asked, "-o", "json");
 

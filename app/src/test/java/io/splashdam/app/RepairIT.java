@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.SkipRequest;
@@ -35,12 +36,12 @@ class RepairIT {
             var builder = new BatchBuilder();
             builder.begin(ByteBuffer.allocate(128));
             builder.append(System.currentTimeMillis(), null, value.getBytes(ISO_8859_1));
-            splashdam.client().append("orders", 0, builder.build());
+            Broker.of(splashdam).client().append("orders", 0, builder.build());
         }
     }
 
     private static String read(Splashdam splashdam, long offset) {
-        try (var reader = splashdam.client().reader("orders", 0, offset)) {
+        try (var reader = Broker.of(splashdam).client().reader("orders", 0, offset)) {
             return ISO_8859_1.decode(reader.poll(1_000, 0)).toString();
         }
     }
@@ -58,7 +59,7 @@ class RepairIT {
         try (Splashdam splashdam = open()) {
             write(splashdam);
             LogDamage damage =
-                    splashdam.broker().partitions().all().get(0).log().damage();
+                    Broker.of(splashdam).partitions().all().get(0).log().damage();
             String bootstrap = splashdam.listen(0);
             assertThat(CommandRun.of("cluster", "-b", bootstrap).exitCode()).isZero();
             try (var file = new RandomAccessFile(segment().toFile(), "rw")) {

@@ -2,6 +2,7 @@ package io.splashdam.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.schemas.serde.SchemaSerdes;
 import io.splashdam.shell.PropertiesFile;
@@ -128,7 +129,7 @@ class SchemasIT {
     void numbersCauseNoWarningAboutARegistryThatIsAway() {
         ok(broker.withInput(0x0104_6162L + "\n", "produce -t counts --value-format long"));
         ok(broker.withInput("0000000001046162\n000000000106616263\n", "produce -t names --value-format hex"));
-        broker.splashdam().broker().schemaRegistry().close();
+        Broker.of(broker.splashdam()).schemaRegistry().close();
 
         assertThat(broker.run("consume -t counts --from-beginning -e").err()).isEmpty();
         assertThat(broker.run("consume -t names --from-beginning -e").err()).containsOnlyOnce("printed as bytes");

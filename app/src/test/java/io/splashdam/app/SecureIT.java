@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.io.File;
 import java.io.IOException;
@@ -85,8 +86,7 @@ class SecureIT {
         succeeded(CommandRun.withInput(
                 "found", "users", "--set-password", "admin", "--password-stdin", "--data", data.toString()));
         try (Splashdam splashdam = Splashdam.open(data)) {
-            assertThat(splashdam
-                            .broker()
+            assertThat(Broker.of(splashdam)
                             .authentication()
                             .verifyPassword(InetAddress.getLoopbackAddress(), "admin", "found")
                             .join())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -59,7 +60,11 @@ class EveryRouteIT {
         splashdam = Splashdam.inMemory(settings);
         api = new Api(splashdam.console(0));
         splashdam.client().createTopic(NAME, 1, Map.of());
-        splashdam.client().groupOffsets().commit(NAME, Map.of(PARTITION, 5L)).join();
+        Broker.of(splashdam)
+                .client()
+                .groupOffsets()
+                .commit(NAME, Map.of(PARTITION, 5L))
+                .join();
     }
 
     @AfterEach
@@ -68,7 +73,12 @@ class EveryRouteIT {
     }
 
     private long offset() {
-        return splashdam.client().groupOffsets().committed(NAME).join().get(PARTITION);
+        return Broker.of(splashdam)
+                .client()
+                .groupOffsets()
+                .committed(NAME)
+                .join()
+                .get(PARTITION);
     }
 
     private static List<String> patterns(Api api) {
@@ -172,7 +182,7 @@ class EveryRouteIT {
                 false,
                 ByteBuffer.wrap(MOVES.getBytes(StandardCharsets.UTF_8)));
 
-        assertThat(splashdam.broker().site().webConsole().at(request).body()).contains("read-only");
+        assertThat(Broker.of(splashdam).site().webConsole().at(request).body()).contains("read-only");
         assertThat(offset()).isEqualTo(5);
     }
 
@@ -204,9 +214,9 @@ class EveryRouteIT {
     @Test
     void obeysUsersAndAclsAndWritesTheAuditLog() {
         start(SecurityFixtures.brokerSettings());
-        List.of("alice", "mallory").forEach(user -> SecurityFixtures.addUser(splashdam.broker(), user));
+        List.of("alice", "mallory").forEach(user -> SecurityFixtures.addUser(Broker.of(splashdam), user));
         SecurityFixtures.addAcls(
-                splashdam.broker(), "ALLOW alice READ GROUP secret", "ALLOW alice DESCRIBE TOPIC secret");
+                Broker.of(splashdam), "ALLOW alice READ GROUP secret", "ALLOW alice DESCRIBE TOPIC secret");
         Api alice = api.as("alice", SecurityFixtures.PASSWORD);
         Api mallory = api.as("mallory", SecurityFixtures.PASSWORD);
         StreamsBuilder builder = new StreamsBuilder();
@@ -227,7 +237,7 @@ class EveryRouteIT {
         assertThat(alice.post(RESET, MOVES).error(403)).contains("READ on the topic secret");
         assertThat(offset()).isEqualTo(5);
 
-        SecurityFixtures.addAcls(splashdam.broker(), "ALLOW alice READ TOPIC secret");
+        SecurityFixtures.addAcls(Broker.of(splashdam), "ALLOW alice READ TOPIC secret");
         assertThat(Audit.of(() -> alice.post(RESET, MOVES).json()))
                 .containsExactly(
                         "event=offsets.reset group=secret partition=secret-0 from=5 to=0 principal=User:alice");
@@ -259,8 +269,7 @@ class EveryRouteIT {
     }
 
     private Page fromAnotherMachine(String path, boolean isTls) throws IOException {
-        return splashdam
-                .broker()
+        return Broker.of(splashdam)
                 .site()
                 .webConsole()
                 .at(new Request(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.cluster.security.QuotaEntity;
@@ -34,8 +35,8 @@ class LimitsIT {
     void open() {
         node = Splashdam.inMemory(SecurityFixtures.brokerSettings());
         for (String user : List.of("eve", "alice")) {
-            SecurityFixtures.addUser(node.broker(), user);
-            SecurityFixtures.addAcls(node.broker(), "ALLOW " + user + " ALL TOPIC " + user + "*");
+            SecurityFixtures.addUser(Broker.of(node), user);
+            SecurityFixtures.addAcls(Broker.of(node), "ALLOW " + user + " ALL TOPIC " + user + "*");
             node.client().createTopic(user, 1, Map.of());
         }
         Api api = new Api(node.console(0));
@@ -49,7 +50,7 @@ class LimitsIT {
     }
 
     private void limitEve(QuotaType type, double value) {
-        SecurityFixtures.setQuota(node.broker(), new QuotaEntity("eve", null, null), type, value);
+        SecurityFixtures.setQuota(Broker.of(node), new QuotaEntity("eve", null, null), type, value);
     }
 
     @Test
@@ -66,7 +67,7 @@ class LimitsIT {
         addLetters("eve-dead", 1);
         eve.post("errors/eve-dead/replay", selection(awaitLetters(eve, "eve-dead")))
                 .error(429);
-        assertThat(node.client().highWatermark("eve", 0)).isOne();
+        assertThat(Broker.of(node).client().highWatermark("eve", 0)).isOne();
         alice.post("topics/alice/produce", LARGE).json();
 
         limitEve(QuotaType.PRODUCE, 1e9);
@@ -135,8 +136,8 @@ class LimitsIT {
             var batch = new BatchBuilder(1 << 20);
             batch.begin(ByteBuffer.allocate(1 << 20));
             IntStream.range(1, count)
-                    .forEach(any -> batch.append(node.broker().clock().millis(), null, new byte[0]));
-            node.client().append(topic, 0, batch.build());
+                    .forEach(any -> batch.append(Broker.of(node).clock().millis(), null, new byte[0]));
+            Broker.of(node).client().append(topic, 0, batch.build());
         }
         String prefix = "__connect.errors.";
         Records.append(node, topic, 0, "k", "v", prefix + "topic=eve", prefix + "partition=0", prefix + "offset=0");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchView;
@@ -125,7 +126,7 @@ class GeneratedRecordsTest {
     private static List<Stored> stored(Splashdam from, String topic) {
         List<Stored> records = new ArrayList<>();
         for (int partition = 0; partition < from.client().partitionCount(topic); partition++) {
-            try (LocalReader reader = from.client().reader(topic, partition, 0)) {
+            try (LocalReader reader = Broker.of(from).client().reader(topic, partition, 0)) {
                 while (!reader.isAtEnd()) {
                     addAll(partition, reader.poll(1 << 20, 0), records);
                 }

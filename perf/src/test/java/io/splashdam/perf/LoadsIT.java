@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.shell.Terminal;
 import java.io.ByteArrayOutputStream;
@@ -135,7 +136,7 @@ class LoadsIT {
 
             assertThat(figures.get("records").asLong()).isEqualTo(500);
             assertThat(figures.get("durability").asText()).isEqualTo("fsync");
-            assertThat(splashdam.client().cluster().topics().stream().map(topic -> topic.name()))
+            assertThat(Broker.of(splashdam).client().cluster().topics().stream().map(topic -> topic.name()))
                     .as("topics made for a run are removed")
                     .noneMatch(name -> name.startsWith("perf-"));
         }

@@ -3,6 +3,7 @@ package io.splashdam.perf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Terminal;
@@ -64,7 +65,7 @@ class NexmarkCommandIT {
     }
 
     private static void assertNothingIsLeft(Splashdam broker) {
-        assertThat(broker.client().cluster().topics())
+        assertThat(Broker.of(broker).client().cluster().topics())
                 .noneMatch(topic -> topic.name().startsWith("perf-"));
         assertThat(ProcessHandle.current().children()).isEmpty();
     }

@@ -1,14 +1,12 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-
 /**
  * Provides the topology that {@code splashdam run --app CLASS} starts. The class needs a public constructor without
  * parameters. A class with a method {@code public static Topology topology()} need not implement this interface.
  */
 public interface Application {
     /** Returns the topology. */
-    ProcessorTopology topology(StreamsConfig config);
+    Topology topology(StreamsConfig config);
 
     /** Returns the settings to use. The argument contains those of the command line. */
     default StreamsConfig configure(StreamsConfig config) {

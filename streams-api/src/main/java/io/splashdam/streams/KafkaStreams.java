@@ -12,7 +12,6 @@ import io.splashdam.streams.engine.query.StoreSources;
 import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.PartitionHash;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.StreamsNotStartedException;
 import io.splashdam.streams.errors.StreamsStoppedException;
@@ -205,17 +204,21 @@ public class KafkaStreams implements AutoCloseable {
      *
      * @throws ConfigException if a setting is invalid
      */
-    public KafkaStreams(ProcessorTopology topology, StreamsConfig config, LogClient log) {
-        this(topology, InstanceContext.on(log, new AppSettings(Topology.settingsFor(topology, config.originals()))));
+    public KafkaStreams(Topology topology, StreamsConfig config, LogConnection log) {
+        this(
+                topology,
+                InstanceContext.on(
+                        log.unwrap(LogClient.class),
+                        new AppSettings(Topology.settingsFor(topology, config.originals()))));
     }
 
     /** Creates an application on a given log from properties. Kafka Streams does not have this constructor. */
-    public KafkaStreams(ProcessorTopology topology, Properties properties, LogClient log) {
+    public KafkaStreams(Topology topology, Properties properties, LogConnection log) {
         this(topology, new StreamsConfig(properties), log);
     }
 
-    private KafkaStreams(ProcessorTopology topology, InstanceContext context) {
-        app = new Lifecycle(topology, context);
+    private KafkaStreams(Topology topology, InstanceContext context) {
+        app = new Lifecycle(topology.processors(), context);
         queries = new AppQueries(app);
         topologyMetadata = new StoreSources(app.topology());
         InstanceMetrics.add(app);
@@ -608,8 +611,8 @@ public class KafkaStreams implements AutoCloseable {
         return queries.sessionStore(name);
     }
 
-    /** Returns the engine's side of the application, for tools such as the HTTP server. It may change at any time. */
-    public Lifecycle internals() {
-        return app;
+    /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(app);
     }
 }

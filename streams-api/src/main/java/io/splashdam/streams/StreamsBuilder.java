@@ -186,8 +186,9 @@ public class StreamsBuilder {
                 OffsetReset.of(consumed.resetPolicy()),
                 UserChoices.times(consumed.timestampExtractor())));
         // The input has neither the deletions of expired rows, nor the extracted times and the clock of a history.
-        boolean hasClock = materialized.shape().kind() == StoreShape.Kind.VERSIONED && !Profile.isKafkaStreams();
-        if (!materialized.shape().isExpiring() && !hasClock) {
+        StoreShape shape = materialized.unwrap(StoreShape.class);
+        boolean hasClock = shape.kind() == StoreShape.Kind.VERSIONED && !Profile.isKafkaStreams();
+        if (!shape.isExpiring() && !hasClock) {
             graph.addTopicOfTable(store, topic);
         }
         return graph.sourceTable(
@@ -226,7 +227,7 @@ public class StreamsBuilder {
         Objects.requireNonNull(topic, "topic can't be null");
         Objects.requireNonNull(consumed, "consumed can't be null");
         Objects.requireNonNull(materialized, "materialized can't be null");
-        if (materialized.shape().kind() == StoreShape.Kind.VERSIONED) {
+        if (materialized.unwrap(StoreShape.class).kind() == StoreShape.Kind.VERSIONED) {
             throw new TopologyException("A global table cannot have versions, but " + topic
                     + " is to be kept in a versioned store; take another store, or table()");
         }
@@ -315,7 +316,7 @@ public class StreamsBuilder {
         Object chosen = settings == null ? null : settings.get(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG);
         topology.optimize(chosen == null ? Set.of() : StreamsConfig.verifyTopologyOptimizationConfigs((String) chosen));
         if (topology.requiresExplicitNames()) {
-            GeneratedNames.expectNone(topology.snapshot());
+            GeneratedNames.expectNone(topology.processors().snapshot());
         }
         return topology;
     }

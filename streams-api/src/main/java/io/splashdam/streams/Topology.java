@@ -46,8 +46,9 @@ import org.jspecify.annotations.Nullable;
  * a {@link io.splashdam.streams.errors.TopologyException}. Not thread-safe. An application runs the topology as it is
  * when the application is created.
  */
-public class Topology extends io.splashdam.streams.engine.topology.ProcessorTopology {
+public class Topology {
     private final Graph graph;
+    private final ProcessorTopology processors;
     private final Set<String> optimizations = new HashSet<>();
     private final @Nullable TopologyConfig config;
 
@@ -73,9 +74,13 @@ public class Topology extends io.splashdam.streams.engine.topology.ProcessorTopo
     }
 
     private Topology(Graph graph, @Nullable TopologyConfig config) {
-        super(graph.builder()::graph);
+        this.processors = new ProcessorTopology(graph.builder()::graph);
         this.graph = graph;
         this.config = config;
+    }
+
+    ProcessorTopology processors() {
+        return processors;
     }
 
     Graph dslGraph() {
@@ -92,19 +97,18 @@ public class Topology extends io.splashdam.streams.engine.topology.ProcessorTopo
     }
 
     /** Parses the settings of an application that runs a topology, which may override some of them. */
-    static StreamsConfig settingsFor(ProcessorTopology topology, Map<?, ?> settings) {
+    static StreamsConfig settingsFor(Topology topology, Map<?, ?> settings) {
         Map<String, Object> all = StreamsConfig.flattened(settings);
-        if (topology instanceof Topology built && built.config != null) {
-            all.putAll(built.config.taskOverrides());
+        if (topology.config != null) {
+            all.putAll(topology.config.taskOverrides());
         }
-        if (!topology.globals().isEmpty() && topology.subTopologies().isEmpty()) {
+        if (!topology.processors.globals().isEmpty()
+                && topology.processors.subTopologies().isEmpty()) {
             // No stream thread is started, so the setting has no effect. Applications often set it to 0.
             all.put(StreamsConfig.NUM_STREAM_THREADS_CONFIG, 1);
         }
         StreamsConfig parsed = new StreamsConfig(all);
-        if (topology instanceof Topology built) {
-            SettingRules.warnOfUnusedByBuilder(parsed, built.optimizations, built.config);
-        }
+        SettingRules.warnOfUnusedByBuilder(parsed, topology.optimizations, topology.config);
         return parsed;
     }
 
@@ -597,5 +601,20 @@ public class Topology extends io.splashdam.streams.engine.topology.ProcessorTopo
             graph.builder().connect(processorName, store);
         }
         return this;
+    }
+
+    /** Returns a description of the graph. Its text has the format of Kafka Streams, which existing viewers can read. */
+    public TopologyDescription describe() {
+        return processors.describe();
+    }
+
+    @Override
+    public String toString() {
+        return describe().toString();
+    }
+
+    /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(processors);
     }
 }

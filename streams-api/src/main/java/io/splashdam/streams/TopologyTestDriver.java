@@ -5,7 +5,6 @@ import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.app.StartChecks;
 import io.splashdam.streams.engine.log.SourceBatch;
-import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
@@ -136,7 +135,7 @@ public class TopologyTestDriver implements Closeable {
     /** Creates a driver with the settings of an application and a wall-clock time. No setting is required. */
     public TopologyTestDriver(Topology topology, Properties settings, @Nullable Instant initialWallClockTime) {
         this(
-                topology,
+                topology.processors(),
                 parsed(topology, settings),
                 Objects.requireNonNullElseGet(initialWallClockTime, InstantSource.system()::instant)
                         .toEpochMilli());
@@ -204,7 +203,7 @@ public class TopologyTestDriver implements Closeable {
             long cacheBytes,
             ExceptionHandlers handlers) {
         this(
-                topology,
+                topology.processors(),
                 new EngineConfig(
                                 APPLICATION,
                                 new DefaultSerdes(defaultKeySerde, defaultValueSerde),
@@ -503,7 +502,7 @@ public class TopologyTestDriver implements Closeable {
         refillGlobals();
         for (UnprocessedRecords.Entry next = nextRecord(); next != null; next = nextRecord()) {
             TaskEngine engine = Objects.requireNonNull(readers.get(next.topic()));
-            fill(batch, new TopicPartition(next.topic(), 0), next.offset(), next.record());
+            next.record().fill(batch, new TopicPartition(next.topic(), 0), next.offset());
             engine.process(batch);
 
             engine.commit();
@@ -520,33 +519,10 @@ public class TopologyTestDriver implements Closeable {
             TopicPartition partition =
                     new TopicPartition(part.sources().get(0).topics().get(0), 0);
             for (StoredRecord record : log.recordsFrom(partition, globals.position(partition))) {
-                fill(batch, partition, globals.position(partition), record);
+                record.fill(batch, partition, globals.position(partition));
                 globals.process(batch, nowMs);
             }
         }
-    }
-
-    public static void fill(SourceBatch batch, TopicPartition partition, long offset, StoredRecord record) {
-        add(batch.begin(partition, offset), record, 0);
-        batch.end(offset + 1, 0);
-    }
-
-    /** @param origin distance to the batch's first offset */
-    public static void add(RecordBatch records, StoredRecord record, int origin) {
-        byte[] key = record.key();
-        byte[] value = record.value();
-        if (key == null) {
-            records.keys().addNull();
-        } else {
-            records.keys().addBytes(key, 0, key.length);
-        }
-        if (value == null) {
-            records.values().addNull();
-        } else {
-            records.values().addBytes(value, 0, value.length);
-        }
-        records.endRow(record.timestampMs(), origin);
-        records.setLastHeaders(record.headers());
     }
 
     /** Returns a serializer or deserializer of a test's topic, with the registry in memory if it needs one. */

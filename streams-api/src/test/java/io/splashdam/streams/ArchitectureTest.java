@@ -37,12 +37,13 @@ class ArchitectureTest {
             .and(not(resideInAnyPackage(ROOT + "engine..").or(TOOLS)));
 
     private static final List<String> ENTRY_CLASSES = List.of(
-            "Application",
-            "JsonSerde",
+            "FunctionCodec",
+            "JsonCodec",
             "KafkaStreams",
+            "LogConnection",
             "MockProcessorContext",
+            "MockTask",
             "QueryableStoreTypes",
-            "SimpleSerde",
             "Stores",
             "StreamsBuilder",
             "StreamsConfig",

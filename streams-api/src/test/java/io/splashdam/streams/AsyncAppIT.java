@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.Soak;
@@ -97,7 +98,7 @@ class AsyncAppIT {
                 .to("out", Produced.with(STRING, STRING));
         try (Splashdam splashdam = withTopics(Splashdam.inMemory(), partitions);
                 KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             write(lines, records);
             app.start();
             assertThat(app.awaitCaughtUp(PATIENCE)).as("caught up").isTrue();
@@ -162,7 +163,7 @@ class AsyncAppIT {
                 .to("out", Produced.with(STRING, STRING));
         try (Splashdam splashdam = withTopics(Splashdam.inMemory(), 1);
                 KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             lines.writeKeys("in", 300);
 
             app.start();
@@ -191,13 +192,13 @@ class AsyncAppIT {
         counted.to("out", Produced.with(STRING, STRING));
         try (Splashdam splashdam = withTopics(Splashdam.inMemory(), 2);
                 KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
-            write(new Lines(splashdam.client()), RECORDS);
+            write(new Lines(Broker.of(splashdam).client()), RECORDS);
             app.start();
             assertThat(app.awaitCaughtUp(PATIENCE)).as("caught up").isTrue();
 
             assertThat(app.<String, Long>store("before").get("k1")).isEqualTo(RECORDS / KEYS);
             assertThat(app.<String, String>store("behind").get("all")).endsWith("!");
-            assertThat(new Lines(splashdam.client()).values("out")).contains(RECORDS / KEYS + "!");
+            assertThat(new Lines(Broker.of(splashdam).client()).values("out")).contains(RECORDS / KEYS + "!");
         }
     }
 
@@ -215,7 +216,7 @@ class AsyncAppIT {
                 .to("out", Produced.with(STRING, STRING));
         try (Splashdam splashdam = withTopics(Splashdam.inMemory(), 1);
                 KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             write(lines, RECORDS);
             app.start();
             await().atMost(PATIENCE).until(() -> inFlight.get() == 10);
@@ -241,7 +242,7 @@ class AsyncAppIT {
                 .to("out", Produced.with(STRING, STRING));
         try (Splashdam splashdam = withTopics(Splashdam.inMemory(), 1);
                 KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             lines.writeByKey("in", "k", "v");
             app.start();
             await().atMost(PATIENCE).until(() -> inFlight.get() == 1);
@@ -283,7 +284,7 @@ class AsyncAppIT {
                 KafkaStreams app = new KafkaStreams(asking(), config(), Embedded.on(splashdam))) {
             app.start();
             assertThat(app.awaitCaughtUp(PATIENCE)).as("caught up").isTrue();
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             List<String> written =
                     lines.values("in").stream().map(value -> value + "!").toList();
             assertThat(written).as("seed %d", seed).isNotEmpty();
@@ -341,7 +342,7 @@ class AsyncAppIT {
             });
             app.start();
             System.out.println("started");
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             while (true) {
                 String key = "k" + random.nextInt(KEYS);
                 lines.writeByKey("in", key, random.nextInt() + " of " + key);

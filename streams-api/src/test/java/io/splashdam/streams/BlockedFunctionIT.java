@@ -10,6 +10,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.http.StateServer;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
@@ -336,7 +337,7 @@ class BlockedFunctionIT {
     private void writeAndCommit(int partition, String value) {
         write("in", partition, value);
         long end = splashdam.client().endOffset("in", partition);
-        until(() -> Embedded.on(splashdam).committedOffsets("app").entrySet().stream()
+        until(() -> Embedded.on(splashdam).unwrap(LogClient.class).committedOffsets("app").entrySet().stream()
                 .anyMatch(offset -> offset.getKey().partition() == partition && offset.getValue() == end));
     }
 

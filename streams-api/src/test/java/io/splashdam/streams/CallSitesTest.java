@@ -25,9 +25,10 @@ class CallSitesTest {
                 .to("out");
         Topology topology = builder.build();
 
-        assertThat(methods(topology))
+        assertThat(methods(topology.unwrap(ProcessorTopology.class)))
                 .containsExactly("stream", "groupBy", "count", "count", "count", "count", "toStream", "to");
-        assertThat(topology.storeLabel("counts")).matches("counts of count \\(CallSitesTest.java:\\d+\\)");
+        assertThat(topology.unwrap(ProcessorTopology.class).storeLabel("counts"))
+                .matches("counts of count \\(CallSitesTest.java:\\d+\\)");
     }
 
     @Test
@@ -35,7 +36,8 @@ class CallSitesTest {
         Topology topology = new Topology().addSource("first", "in");
         int line = new Throwable().getStackTrace()[0].getLineNumber() - 1;
 
-        assertThat(topology.nodeLabel("first")).isEqualTo("addSource (CallSitesTest.java:" + line + ", first)");
+        assertThat(topology.unwrap(ProcessorTopology.class).nodeLabel("first"))
+                .isEqualTo("addSource (CallSitesTest.java:" + line + ", first)");
     }
 
     @Test
@@ -44,7 +46,8 @@ class CallSitesTest {
                 .split()
                 .defaultBranch(Branched.withConsumer(rest -> List.of("out").forEach(rest::to)));
 
-        assertThat(methods(builder.build())).containsExactly("stream", "split", "defaultBranch", "to");
+        assertThat(methods(builder.build().unwrap(ProcessorTopology.class)))
+                .containsExactly("stream", "split", "defaultBranch", "to");
     }
 
     @Test
@@ -53,9 +56,11 @@ class CallSitesTest {
         builder.stream("in").join(table, (left, right) -> left);
         Topology topology = builder.build();
 
-        assertThat(topology.storeNames())
+        assertThat(topology.unwrap(ProcessorTopology.class).storeNames())
                 .singleElement()
-                .satisfies(store -> assertThat(topology.storeLabel(store)).contains(" of table (CallSitesTest.java:"));
+                .satisfies(store -> assertThat(
+                                topology.unwrap(ProcessorTopology.class).storeLabel(store))
+                        .contains(" of table (CallSitesTest.java:"));
     }
 
     @Test
@@ -66,7 +71,8 @@ class CallSitesTest {
         Properties settings = new Properties();
         settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, StreamsConfig.OPTIMIZE);
 
-        assertThat(methods(builder.build(settings))).containsOnly("stream", "selectKey", "count");
+        assertThat(methods(builder.build(settings).unwrap(ProcessorTopology.class)))
+                .containsOnly("stream", "selectKey", "count");
     }
 
     @Test

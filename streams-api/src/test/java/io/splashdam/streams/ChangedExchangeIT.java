@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.config.AuthorizerConfig;
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.changes.StateChange;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
@@ -106,7 +107,7 @@ class ChangedExchangeIT {
         rig.start(Mode.EMBEDDED, ChangedExchangeIT::closedCounts, "exchange", exchange)
                 .close();
         assertThat(rig.start(Mode.MEMBER, ChangedExchangeIT::closedCounts)
-                        .internals()
+                        .unwrap(Lifecycle.class)
                         .plan(Map.of())
                         .changes())
                 .contains(new StateChange("exchange", "exchange " + exchange, StateChange.Outcome.KEPT, "", ""));

@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.errors.StreamsException;
@@ -84,7 +85,7 @@ class ChangedStoreIT {
 
     /** Runs the application over some records; returns why it failed, or an empty text. */
     private String run(String kind, boolean isStateDeleted) throws InterruptedException {
-        Lines lines = new Lines(splashdam.client());
+        Lines lines = new Lines(Broker.of(splashdam).client());
         for (int i = 0; i < 50; i++) {
             lines.writeByKey(applicationId + "-in", "key-" + i, "value", 1_700_000_000_000L + i);
         }
@@ -157,7 +158,7 @@ class ChangedStoreIT {
     void aChangeThatTheChangelogSharesKeepsTheContent(String before, String after) throws Exception {
         assertThat(run(before, false)).isEmpty();
         assertThat(run(after, false)).isEmpty();
-        Map<String, Long> counts = new Lines(splashdam.client()).readCounts(applicationId + "-s-changelog");
+        Map<String, Long> counts = new Lines(Broker.of(splashdam).client()).readCounts(applicationId + "-s-changelog");
         assertThat(counts.values()).hasSize(50).containsOnly(2L);
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.processor.assignment.ApplicationState;
 import io.splashdam.streams.processor.assignment.assignors.StickyTaskAssignor;
 import java.nio.file.Path;
@@ -57,7 +58,10 @@ class CloseDuringRebalanceIT {
             Rig.eventually(
                     () -> assertThat(streams.state().hasCompletedShutdown()).isTrue());
             assertThat(streams.state()).isEqualTo(KafkaStreams.State.NOT_RUNNING);
-            assertThat(Embedded.on(rig.splashdam).committedOffsets("app").values())
+            assertThat(Embedded.on(rig.splashdam)
+                            .unwrap(LogClient.class)
+                            .committedOffsets("app")
+                            .values())
                     .filteredOn(offset -> offset == 1)
                     .hasSameSizeAs(rig.lines.values("out"));
         }

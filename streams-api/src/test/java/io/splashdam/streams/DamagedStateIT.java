@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
@@ -41,7 +42,7 @@ class DamagedStateIT {
     }
 
     private void countAll(Splashdam splashdam, long expected) throws InterruptedException {
-        Lines lines = new Lines(splashdam.client());
+        Lines lines = new Lines(Broker.of(splashdam).client());
         lines.writeKeys("in", KEYS);
         try (KafkaStreams app = start(splashdam)) {
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(60)))

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.Soak;
@@ -122,7 +123,7 @@ class DeadLettersIT {
         try (Splashdam splashdam = Splashdam.inMemory();
                 KafkaStreams app = new KafkaStreams(topology(), config(temp), Embedded.on(splashdam))) {
             createTopics(splashdam);
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             lines.write(0, "a b #1 a", "!2 a", "b c", "$3 a #4");
             app.start();
             awaitCounts(app, splashdam);
@@ -155,7 +156,7 @@ class DeadLettersIT {
                 KafkaStreams app = new KafkaStreams(builder.build(), config(temp), Embedded.on(splashdam))) {
             createTopics(splashdam);
             splashdam.client().createTopicIfAbsent("small", 1, Map.of("max.message.bytes", "5000"));
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             lines.write(0, "abc", "abcdef", "de");
             app.start();
             await().atMost(Duration.ofSeconds(20))
@@ -197,11 +198,11 @@ class DeadLettersIT {
             app.start();
             awaitCounts(app, splashdam);
             assertThat(WordCountAppIT.table(app)).as("seed %d", seed).isEqualTo(counted(splashdam, word -> true));
-            assertThat(new Lines(splashdam.client()).readCounts("counted"))
+            assertThat(new Lines(Broker.of(splashdam).client()).readCounts("counted"))
                     .as("seed %d", seed)
                     .isEqualTo(counted(splashdam, word -> !word.startsWith("$")));
             List<String> expected = new ArrayList<>();
-            for (String line : new Lines(splashdam.client()).values("lines")) {
+            for (String line : new Lines(Broker.of(splashdam).client()).values("lines")) {
                 if (line.startsWith("!")) {
                     expected.add(line);
                 } else {
@@ -211,7 +212,7 @@ class DeadLettersIT {
                 }
             }
             assertThat(expected).as("seed %d", seed).isNotEmpty();
-            assertThat(new Lines(splashdam.client())
+            assertThat(new Lines(Broker.of(splashdam).client())
                             .values("dead").stream().filter(letter -> letter.startsWith("!") || letter.startsWith("#")))
                     .as("seed %d", seed)
                     .containsExactlyInAnyOrderElementsOf(expected);
@@ -220,7 +221,7 @@ class DeadLettersIT {
 
     private static Map<String, Long> counted(Splashdam splashdam, java.util.function.Predicate<String> isExpected) {
         Map<String, Long> counts = new TreeMap<>();
-        for (String line : new Lines(splashdam.client()).values("lines")) {
+        for (String line : new Lines(Broker.of(splashdam).client()).values("lines")) {
             if (!line.startsWith("!")) {
                 for (String word : line.split(" ")) {
                     if (!word.startsWith("#") && isExpected.test(word)) {
@@ -239,7 +240,7 @@ class DeadLettersIT {
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(WordCountAppIT.table(app)).isEqualTo(expected));
         await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(new Lines(splashdam.client())
+                .untilAsserted(() -> assertThat(new Lines(Broker.of(splashdam).client())
                                 .readCounts("counted")
                                 .size())
                         .isEqualTo(counted(splashdam, word -> !word.startsWith("$"))
@@ -269,7 +270,7 @@ class DeadLettersIT {
             });
             app.start();
             System.out.println("started");
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             while (true) {
                 String[] batch = new String[20];
                 for (int i = 0; i < batch.length; i++) {

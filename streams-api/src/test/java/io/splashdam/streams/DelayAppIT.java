@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.Soak;
@@ -128,7 +129,7 @@ class DelayAppIT {
         try (Splashdam splashdam = open(temp);
                 KafkaStreams app = new KafkaStreams(topology(), config(temp), Embedded.on(splashdam))) {
             app.start();
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             List<String> written = lines.values("in");
             assertThat(written).isNotEmpty();
             await().atMost(PATIENCE).until(() -> lines.records("out") + lines.records("dead") >= written.size());
@@ -164,7 +165,7 @@ class DelayAppIT {
             });
             app.start();
             System.out.println("started");
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             for (int i = Integer.parseInt(args[1]) * 10_000_000; true; i++) {
                 lines.writeByKey("in", "k" + i % 10, "" + i);
             }

@@ -3,8 +3,10 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -38,7 +40,7 @@ class EmbeddedAppIT {
         try (Splashdam splashdam = Splashdam.open(temp)) {
             streams = new KafkaStreams(count(), CONFIG, Embedded.on(splashdam));
             streams.start();
-            new Lines(splashdam.client()).writeByKey("in", "a", "1");
+            new Lines(Broker.of(splashdam).client()).writeByKey("in", "a", "1");
             Rig.catchUp(streams);
         }
 
@@ -62,7 +64,7 @@ class EmbeddedAppIT {
                     "errors.dead.letter.queue.topic.name",
                     "dead"));
 
-            assertThat(Embedded.on(rig.splashdam).topics())
+            assertThat(Embedded.on(rig.splashdam).unwrap(LogClient.class).topics())
                     .filteredOn(topic -> !topic.startsWith("app-"))
                     .containsExactlyInAnyOrder("in", "out", "orders", "prices", "priced", "dead");
             assertThat(rig.client.isCompacted("prices")).isTrue();

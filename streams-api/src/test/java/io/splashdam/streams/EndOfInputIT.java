@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
@@ -96,7 +97,7 @@ class EndOfInputIT {
 
     private List<String> run(Splashdam splashdam, LogClient logClient, ExchangeMode exchange, boolean isByWatermark)
             throws InterruptedException {
-        Lines lines = new Lines(splashdam.client());
+        Lines lines = new Lines(Broker.of(splashdam).client());
         int before = lines.values("out").size();
         StreamsConfig config = StreamsConfig.of("ending")
                 .with("state.dir", temp.resolve("state"))
@@ -119,7 +120,7 @@ class EndOfInputIT {
             throws InterruptedException {
         splashdam.client().createTopicIfAbsent("in", 1, Map.of());
         splashdam.client().createTopicIfAbsent("out", 1, Map.of());
-        Lines lines = new Lines(splashdam.client());
+        Lines lines = new Lines(Broker.of(splashdam).client());
         lines.writeByKey("in", "a", "x", 101);
         lines.writeByKey("in", "a", "x", 112);
         lines.writeByKey("in", "b", "x", 113);
@@ -160,7 +161,7 @@ class EndOfInputIT {
     @ValueSource(booleans = {false, true})
     void theLastWindowsCloseOnceInTheProcess(boolean isByWatermark) throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
-            check(splashdam, Embedded.on(splashdam), ExchangeMode.LOCAL, isByWatermark);
+            check(splashdam, Embedded.on(splashdam).unwrap(LogClient.class), ExchangeMode.LOCAL, isByWatermark);
         }
     }
 

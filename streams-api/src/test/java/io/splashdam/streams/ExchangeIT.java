@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
@@ -55,7 +56,7 @@ class ExchangeIT {
 
     private void awaitCounts(Map<String, Long> expected) {
         await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(new Lines(splashdam.client()).readCounts("counted"))
+                .untilAsserted(() -> assertThat(new Lines(Broker.of(splashdam).client()).readCounts("counted"))
                         .isEqualTo(expected));
     }
 
@@ -64,14 +65,14 @@ class ExchangeIT {
         String topic = "word-count-counts-repartition";
         try (KafkaStreams app = app(WordCountAppIT.wordCount(), ExchangeMode.TOPIC, "state")) {
             app.start();
-            new Lines(splashdam.client()).write(0, "a b a", "b c");
-            new Lines(splashdam.client()).write(2, "c");
+            new Lines(Broker.of(splashdam).client()).write(0, "a b a", "b c");
+            new Lines(Broker.of(splashdam).client()).write(2, "c");
             awaitCounts(Map.of("a", 2L, "b", 2L, "c", 2L));
             assertThat(splashdam.client().partitionCount(topic)).isEqualTo(3);
-            new Lines(splashdam.client()).write(1, "a");
+            new Lines(Broker.of(splashdam).client()).write(1, "a");
             awaitCounts(Map.of("a", 3L, "b", 2L, "c", 2L));
             await().atMost(Duration.ofSeconds(20)).until(() -> {
-                new Lines(splashdam.client()).write(1, "a");
+                new Lines(Broker.of(splashdam).client()).write(1, "a");
                 return splashdam.client().beginningOffset(topic, 0)
                                 + splashdam.client().beginningOffset(topic, 1)
                                 + splashdam.client().beginningOffset(topic, 2)
@@ -94,11 +95,11 @@ class ExchangeIT {
                 KafkaStreams far = new KafkaStreams(
                         WordCountAppIT.wordCount(), config, KafkaCluster.at(splashdam.listen(0), Map.of()))) {
             beside.start();
-            new Lines(splashdam.client()).write(0, "a b a");
+            new Lines(Broker.of(splashdam).client()).write(0, "a b a");
             awaitCounts(Map.of("a", 2L, "b", 1L));
             far.start();
             assertThat(far.await(State.RUNNING, Duration.ofSeconds(30))).isTrue();
-            new Lines(splashdam.client()).write(1, "a c");
+            new Lines(Broker.of(splashdam).client()).write(1, "a c");
             await().atMost(Duration.ofSeconds(20)).until(() -> beside.state() == State.ERROR);
             assertThat(beside.failure())
                     .isInstanceOf(LogAccessFailure.class)
@@ -126,9 +127,9 @@ class ExchangeIT {
     void rowsOfATableLeaveOneGroupAndJoinAnother() throws Exception {
         try (KafkaStreams app = app(rowsByGroup(), ExchangeMode.TOPIC, "state")) {
             app.start();
-            new Lines(splashdam.client()).write(0, "red");
+            new Lines(Broker.of(splashdam).client()).write(0, "red");
             awaitTable(app, Map.of("red", 1L));
-            new Lines(splashdam.client()).write(0, "blue");
+            new Lines(Broker.of(splashdam).client()).write(0, "blue");
             awaitTable(app, Map.of("red", 0L, "blue", 1L));
         }
     }

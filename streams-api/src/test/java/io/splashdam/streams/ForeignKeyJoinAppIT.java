@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalReader;
@@ -134,7 +135,7 @@ class ForeignKeyJoinAppIT {
                 .with("statestore.cache.max.bytes", cacheBytes)
                 .with("exchange", exchange.name());
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
-            LocalClient client = splashdam.client();
+            LocalClient client = Broker.of(splashdam).client();
             client.createTopicIfAbsent("orders", 3, Map.of());
             client.createTopicIfAbsent("customers", 2, Map.of());
             client.createTopicIfAbsent("out", 2, Map.of());
@@ -163,7 +164,7 @@ class ForeignKeyJoinAppIT {
                 .with("default.timestamp.extractor", Slow.class)
                 .with("exchange", "packed");
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
-            LocalClient client = splashdam.client();
+            LocalClient client = Broker.of(splashdam).client();
             List.of("orders", "customers", "out").forEach(topic -> client.createTopicIfAbsent(topic, 2, Map.of()));
             put(client, "customers", "c", "v");
             for (int i = 0; i < 4_000; i++) {

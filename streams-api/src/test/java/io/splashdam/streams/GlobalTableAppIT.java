@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.KafkaStreams.State;
@@ -50,7 +51,7 @@ class GlobalTableAppIT {
         BatchBuilder builder = new BatchBuilder(1 << 16);
         builder.begin(ByteBuffer.allocate(1024));
         builder.append(1L, key.getBytes(StandardCharsets.UTF_8), value.getBytes(StandardCharsets.UTF_8));
-        splashdam.client().append(topic, partition, builder.build());
+        Broker.of(splashdam).client().append(topic, partition, builder.build());
     }
 
     private KafkaStreams app(LogClient logClient, String kind) {
@@ -65,13 +66,14 @@ class GlobalTableAppIT {
 
     private static LogClient logClient(Splashdam splashdam, boolean isEmbedded) {
         return isEmbedded
-                ? Embedded.on(splashdam)
+                ? Embedded.on(splashdam).unwrap(LogClient.class)
                 : KafkaCluster.at(splashdam.listen(0), Map.of("cluster.timeout.ms", 20_000));
     }
 
     private static void awaitJoined(Splashdam splashdam, Map<String, Long> expected) {
         await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(new TreeMap<>(new Lines(splashdam.client()).words("out")))
+                .untilAsserted(() -> assertThat(
+                                new TreeMap<>(new Lines(Broker.of(splashdam).client()).words("out")))
                         .isEqualTo(new TreeMap<>(expected)));
     }
 
@@ -139,7 +141,7 @@ class GlobalTableAppIT {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             splashdam.client().createTopicIfAbsent("users", 1, Map.of());
             splashdam.client().createTopicIfAbsent("out", 1, Map.of());
-            try (KafkaStreams app = app(Embedded.on(splashdam), "in_memory")) {
+            try (KafkaStreams app = app(Embedded.on(splashdam).unwrap(LogClient.class), "in_memory")) {
                 assertThatThrownBy(app::start)
                         .isInstanceOf(StartFailure.class)
                         .hasMessageContaining("cities")

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.errors.MissingSourceTopicException;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import io.splashdam.streams.errors.TaskAssignmentException;
@@ -210,7 +211,8 @@ class GroupAssignmentIT {
                 @Override
                 public void onBatchRestored(TopicPartition changelog, String store, long last, long count) {
                     second.close(Duration.ZERO);
-                    await().atMost(PATIENCE).until(() -> second.internals().aliveThreads() == 0);
+                    await().atMost(PATIENCE)
+                            .until(() -> second.unwrap(Lifecycle.class).aliveThreads() == 0);
                 }
 
                 @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.StreamsNotStartedException;
@@ -92,7 +93,7 @@ class KafkaStreamsIT {
             assertThatThrownBy(() -> one.store(COUNTS)).isInstanceOf(StreamsNotStartedException.class);
             one.start();
             two.start();
-            new Lines(splashdam.client()).write(0, "a b c d e f g h");
+            new Lines(Broker.of(splashdam).client()).write(0, "a b c d e f g h");
             await().atMost(PATIENCE)
                     .ignoreExceptionsMatching(InvalidStateStoreException.class::isInstance)
                     .untilAsserted(() -> {
@@ -203,7 +204,7 @@ class KafkaStreamsIT {
                             .hasSize(2)
                             .allMatch(thread -> thread.threadState().equals("RUNNING")
                                     && !thread.activeTasks().isEmpty()));
-            new Lines(splashdam.client()).write(0, "a b a");
+            new Lines(Broker.of(splashdam).client()).write(0, "a b a");
             assertThat(streams.removeStreamThread(PATIENCE)).contains("client1-StreamThread-2");
             assertThat(streams.removeStreamThread(PATIENCE)).as("the last one").isEmpty();
             await().atMost(PATIENCE)

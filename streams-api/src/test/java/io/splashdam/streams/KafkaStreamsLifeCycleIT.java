@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.errors.LockException;
@@ -161,7 +162,7 @@ class KafkaStreamsLifeCycleIT {
     void metadataShowsThatATaskIsIdling() throws Exception {
         splashdam.client().createTopicIfAbsent("lines", 1, Map.of());
         splashdam.client().createTopicIfAbsent("silent", 1, Map.of());
-        new Lines(splashdam.client()).write(0, "a");
+        new Lines(Broker.of(splashdam).client()).write(0, "a");
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream(List.of("lines", "silent")).foreach((key, value) -> {});
         idleMs = 600_000;
@@ -261,7 +262,7 @@ class KafkaStreamsLifeCycleIT {
             one.start();
             two.start();
             awaitState(RUNNING, one, two);
-            new Lines(splashdam.client()).write(0, "a");
+            new Lines(Broker.of(splashdam).client()).write(0, "a");
             awaitState(ERROR, one, two);
         }
         assertThat(failures).singleElement().isInstanceOf(StreamsException.class);

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.streams.embedded.Embedded;
@@ -234,7 +235,8 @@ class KeptObjectsIT {
                 String[] lines = IntStream.range(0, keys / keysPerLine)
                         .mapToObj(Integer::toString)
                         .toArray(String[]::new);
-                IntStream.range(0, updates).forEach(update -> new Lines(broker.client()).write("in", 0, lines));
+                IntStream.range(0, updates)
+                        .forEach(update -> new Lines(Broker.of(broker).client()).write("in", 0, lines));
                 app.start();
                 app.awaitCaughtUp(Duration.ofMinutes(20));
             }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Branched;
@@ -316,8 +317,8 @@ class KeptOrRefusedOrderIT {
         StreamsBuilder server = new StreamsBuilder();
         server.stream("requests").repartition().to("responses");
         var both = List.of(
-                new OrderPlan.Application("client", client.build()),
-                new OrderPlan.Application("server", server.build()));
+                new OrderPlan.Application("client", client.build().unwrap(ProcessorTopology.class)),
+                new OrderPlan.Application("server", server.build().unwrap(ProcessorTopology.class)));
 
         assertThat(new OrderPlan("client", true, both).gaps()).hasSize(1);
         assertThat(new OrderPlan("client", false, both).gaps()).isEmpty();

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.Soak;
@@ -63,7 +64,7 @@ class KilledAppIT {
     private void check(String run) {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
                 KafkaStreams app = new KafkaStreams(WordCountAppIT.wordCount(), config(temp), Embedded.on(splashdam))) {
-            Map<String, Long> expected = new Lines(splashdam.client()).words("lines");
+            Map<String, Long> expected = new Lines(Broker.of(splashdam).client()).words("lines");
             assertThat(expected).as(run).isNotEmpty();
             app.start();
             await().atMost(Duration.ofSeconds(60))
@@ -71,7 +72,7 @@ class KilledAppIT {
             await().atMost(Duration.ofSeconds(60))
                     .untilAsserted(
                             () -> assertThat(WordCountAppIT.table(app)).as(run).isEqualTo(expected));
-            assertThat(new Lines(splashdam.client()).readCounts("counted"))
+            assertThat(new Lines(Broker.of(splashdam).client()).readCounts("counted"))
                     .as(run)
                     .isEqualTo(expected);
         }
@@ -103,7 +104,7 @@ class KilledAppIT {
             });
             app.start();
             System.out.println("started");
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             while (true) {
                 String[] batch = new String[20];
                 for (int i = 0; i < batch.length; i++) {

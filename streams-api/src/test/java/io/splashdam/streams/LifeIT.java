@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
@@ -33,7 +34,7 @@ class LifeIT {
     Path temp;
 
     private final Splashdam splashdam = Splashdam.inMemory();
-    private final Lines lines = new Lines(splashdam.client());
+    private final Lines lines = new Lines(Broker.of(splashdam).client());
     private final List<State> states = new CopyOnWriteArrayList<>();
 
     @BeforeEach

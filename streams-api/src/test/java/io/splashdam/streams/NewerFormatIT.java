@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ class NewerFormatIT {
                 .hasMessageContainingAll(REFUSAL);
 
         assertThat(rig.client.endOffset(topic, 0)).isEqualTo(1);
-        assertThat(rig.splashdam.broker().image().topics())
+        assertThat(Broker.of(rig.splashdam).image().topics())
                 .noneMatch(each -> each.name().endsWith("-changelog"));
     }
 

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncCall;
 import io.splashdam.streams.kstream.Consumed;
@@ -79,13 +81,14 @@ class OpenCallsIT {
     }
 
     private void awaitCommitted(String topic, long offset) {
-        eventually(() -> assertThat(Embedded.on(rig.splashdam).latestCommittedOffsets("app"))
+        eventually(() -> assertThat(
+                        Embedded.on(rig.splashdam).unwrap(LogClient.class).latestCommittedOffsets("app"))
                 .containsEntry(new TopicPartition(topic, 0), offset));
     }
 
     /** Stops the application without a commit. */
     private void crash(KafkaStreams app) throws InterruptedException {
-        app.internals().started().threads().forEach(thread -> {
+        app.unwrap(Lifecycle.class).started().threads().forEach(thread -> {
             var unused = thread.endInput(engine -> {
                 throw new IllegalStateException("crash");
             });
@@ -278,7 +281,10 @@ class OpenCallsIT {
         KafkaStreams app = rig.start(Mode.EMBEDDED, this::perKey, "processing.guarantee", guarantee);
         eventually(() -> assertThat(asked).hasSize(1));
         assertThat(app.awaitCaughtUp(Duration.ofMillis(200))).isFalse();
-        assertThat(Embedded.on(rig.splashdam).latestCommittedOffsets("app").values())
+        assertThat(Embedded.on(rig.splashdam)
+                        .unwrap(LogClient.class)
+                        .latestCommittedOffsets("app")
+                        .values())
                 .allMatch(offset -> offset == 0);
         slowAnswer.complete("slow!");
         catchUp(app);

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
@@ -53,7 +54,7 @@ class OwnStoresAppIT {
     Path temp;
 
     private final Splashdam splashdam = Splashdam.inMemory();
-    private final Lines lines = new Lines(splashdam.client());
+    private final Lines lines = new Lines(Broker.of(splashdam).client());
     private final AtomicBoolean isFailing = new AtomicBoolean();
     private final List<String> events = new CopyOnWriteArrayList<>();
 

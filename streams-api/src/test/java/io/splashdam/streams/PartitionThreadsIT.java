@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.KafkaStreams.State;
@@ -50,7 +51,7 @@ class PartitionThreadsIT {
             BatchBuilder batch = new BatchBuilder();
             batch.begin(ByteBuffer.allocate(1024));
             batch.append(5L, ("k" + partition).getBytes(StandardCharsets.UTF_8), new byte[] {'v'});
-            splashdam.client().append("keyed", partition, batch.build());
+            Broker.of(splashdam).client().append("keyed", partition, batch.build());
         }
     }
 
@@ -109,7 +110,7 @@ class PartitionThreadsIT {
                                     .isEqualTo(Map.of("k0", expected, "k1", expected, "k2", expected)));
                 }
                 assertThat(threads).hasSize(Math.min(count, PARTITIONS));
-                assertThat(new Lines(splashdam.client()).readCounts("counted"))
+                assertThat(new Lines(Broker.of(splashdam).client()).readCounts("counted"))
                         .isEqualTo(Map.of("k0", expected, "k1", expected, "k2", expected));
             }
         }

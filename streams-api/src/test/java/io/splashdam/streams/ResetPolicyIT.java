@@ -9,7 +9,6 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
@@ -31,11 +30,11 @@ class ResetPolicyIT {
     @TempDir
     Path temp;
 
-    static Stream<Function<Splashdam, LogClient>> bindings() {
+    static Stream<Function<Splashdam, LogConnection>> bindings() {
         return Stream.of(Embedded::on, splashdam -> KafkaCluster.at(splashdam.listen(0), Map.of()));
     }
 
-    private KafkaStreams copier(AutoOffsetReset policy, LogClient logClient) {
+    private KafkaStreams copier(AutoOffsetReset policy, LogConnection logClient) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()).withOffsetResetPolicy(policy))
                 .to("out", Produced.with(Serdes.String(), Serdes.String()));
@@ -60,7 +59,7 @@ class ResetPolicyIT {
 
     @ParameterizedTest
     @MethodSource("bindings")
-    void byDurationLeavesOutWhatIsOlder(Function<Splashdam, LogClient> on) throws InterruptedException {
+    void byDurationLeavesOutWhatIsOlder(Function<Splashdam, LogConnection> on) throws InterruptedException {
         try (Splashdam splashdam = started();
                 KafkaStreams app = copier(AutoOffsetReset.byDuration(Duration.ofHours(1)), on.apply(splashdam))) {
             app.start();
@@ -74,7 +73,7 @@ class ResetPolicyIT {
 
     @ParameterizedTest
     @MethodSource("bindings")
-    void noneEndsTheApplicationThatHasNoOffsets(Function<Splashdam, LogClient> on) throws InterruptedException {
+    void noneEndsTheApplicationThatHasNoOffsets(Function<Splashdam, LogConnection> on) throws InterruptedException {
         try (Splashdam splashdam = started();
                 KafkaStreams app = copier(AutoOffsetReset.none(), on.apply(splashdam))) {
             app.start();

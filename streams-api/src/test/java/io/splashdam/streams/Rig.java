@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.streams.KafkaStreams.State;
@@ -49,7 +50,7 @@ final class Rig implements AutoCloseable {
 
     Rig(Path temp, Map<String, String> ofBroker) {
         this.splashdam = Splashdam.inMemory(ofBroker);
-        this.client = splashdam.client();
+        this.client = Broker.of(splashdam).client();
         this.lines = new Lines(client);
         this.temp = temp;
         create("in", "out");
@@ -99,7 +100,9 @@ final class Rig implements AutoCloseable {
         if (mode == Mode.STANDALONE) {
             settings.putIfAbsent("exchange", "local");
         }
-        LogClient log = mode == Mode.EMBEDDED ? Embedded.on(splashdam) : KafkaCluster.at(bootstrap(), Map.of());
+        LogClient log = mode == Mode.EMBEDDED
+                ? Embedded.on(splashdam).unwrap(LogClient.class)
+                : KafkaCluster.at(bootstrap(), Map.of());
         KafkaStreams app = new KafkaStreams(topology, new StreamsConfig(settings), log);
         started.add(app);
         app.start();

@@ -3,12 +3,12 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;
@@ -67,7 +67,7 @@ class SourceTopicAsChangelogIT {
     }
 
     /** A city loses an inhabitant only if the restored table has exactly the records that have been processed. */
-    private void movesPeopleBetweenRuns(Splashdam splashdam, Supplier<LogClient> log) throws InterruptedException {
+    private void movesPeopleBetweenRuns(Splashdam splashdam, Supplier<LogConnection> log) throws InterruptedException {
         splashdam.client().createTopicIfAbsent("people", 1, Map.of());
         splashdam.client().createTopicIfAbsent("inhabitants", 1, Map.of());
         move(splashdam, "ada", "oslo");
@@ -81,17 +81,17 @@ class SourceTopicAsChangelogIT {
         move(splashdam, "ada", "lima");
         run(log.get(), "first");
         assertThat(inhabitants(splashdam)).isEqualTo(Map.of("oslo", 1L, "rome", 0L, "lima", 1L));
-        assertThat(splashdam.client().cluster().topic("census-counts-changelog"))
+        assertThat(Broker.of(splashdam).client().cluster().topic("census-counts-changelog"))
                 .isNotNull();
-        assertThat(splashdam.client().cluster().topic("census-cities-changelog"))
+        assertThat(Broker.of(splashdam).client().cluster().topic("census-cities-changelog"))
                 .isNull();
     }
 
-    private void run(LogClient log, String stateDirectory) throws InterruptedException {
+    private void run(LogConnection log, String stateDirectory) throws InterruptedException {
         run(log, stateDirectory, StreamsConfig.REUSE_KTABLE_SOURCE_TOPICS);
     }
 
-    private void run(LogClient log, String stateDirectory, String optimization) throws InterruptedException {
+    private void run(LogConnection log, String stateDirectory, String optimization) throws InterruptedException {
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("people", Consumed.with(STRING, STRING), Materialized.as("cities"))
                 .groupBy((name, city) -> KeyValue.pair(city, name), Grouped.with(STRING, STRING))

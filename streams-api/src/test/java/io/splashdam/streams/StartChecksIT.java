@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.operator.PassThrough;
@@ -122,14 +123,14 @@ class StartChecksIT {
             topic(splashdam, "left", 5);
             topic(splashdam, "right", 3);
             topic(splashdam, "out", 1);
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             try (KafkaStreams app = app(splashdam, "a")) {
                 for (int i = 0; i < 20; i++) {
                     lines.writeByKey("right", "k" + i, "R" + i);
                 }
                 app.start();
                 await().atMost(Duration.ofSeconds(20))
-                        .until(() -> splashdam
+                        .until(() -> Broker.of(splashdam)
                                         .client()
                                         .groupOffsets()
                                         .committed("a")
@@ -231,7 +232,8 @@ class StartChecksIT {
 
     @Test
     void repartitioningsInACircleAreRefused() {
-        TopologyBuilder nodes = new TopologyBuilder();
+        Topology topology = new Topology();
+        TopologyBuilder nodes = topology.dslGraph().builder();
         nodes.addRepartition("one").addRepartition("two");
         nodes.add(new SourceNode("a", List.of("one"), STRING, STRING, null));
         nodes.add(new SinkNode("b", List.of("a"), "two", STRING, STRING));
@@ -239,7 +241,7 @@ class StartChecksIT {
         nodes.add(new SinkNode("d", List.of("c"), "one", STRING, STRING));
         try (Splashdam splashdam = Splashdam.inMemory()) {
             StreamsConfig config = StreamsConfig.of("a").with("state.dir", temp);
-            assertThatThrownBy(() -> new KafkaStreams(nodes.build(), config, Embedded.on(splashdam)).start())
+            assertThatThrownBy(() -> new KafkaStreams(topology, config, Embedded.on(splashdam)).start())
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining("cycle")
                     .hasMessageContaining("b to two")

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
@@ -118,8 +119,10 @@ class SuppliedStoresRestartIT {
         try (KafkaStreams app = new KafkaStreams(topology(id), new StreamsConfig(settings), Embedded.on(splashdam))) {
             app.start();
             await().atMost(PATIENCE)
-                    .until(() ->
-                            new Lines(splashdam.client()).values(id + "-count").size() >= records);
+                    .until(() -> new Lines(Broker.of(splashdam).client())
+                                    .values(id + "-count")
+                                    .size()
+                            >= records);
         }
     }
 
@@ -127,7 +130,7 @@ class SuppliedStoresRestartIT {
     void resultsAreThoseOfBuiltInStores() throws IOException {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             splashdam.client().createTopicIfAbsent("lines", 1, Map.of());
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             Random random = new Random(44);
             int records = 0;
             for (int round = 0; round < 6; round++) {

@@ -9,7 +9,6 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
@@ -31,7 +30,7 @@ class TopicPatternIT {
     @TempDir
     Path temp;
 
-    static Stream<Function<Splashdam, LogClient>> bindings() {
+    static Stream<Function<Splashdam, LogConnection>> bindings() {
         return Stream.of(Embedded::on, splashdam -> KafkaCluster.at(splashdam.listen(0), Map.of()));
     }
 
@@ -44,7 +43,7 @@ class TopicPatternIT {
         return builder.build();
     }
 
-    private KafkaStreams app(Topology topology, LogClient logClient) {
+    private KafkaStreams app(Topology topology, LogConnection logClient) {
         return new KafkaStreams(
                 topology, StreamsConfig.of("copier").with("state.dir", temp.resolve("state")), logClient);
     }
@@ -63,7 +62,7 @@ class TopicPatternIT {
 
     @ParameterizedTest
     @MethodSource("bindings")
-    void allTopicsWhoseNamesMatchAreRead(Function<Splashdam, LogClient> on) throws InterruptedException {
+    void allTopicsWhoseNamesMatchAreRead(Function<Splashdam, LogConnection> on) throws InterruptedException {
         try (Splashdam splashdam = withTopics("orders-de", "orders-fr", "bills");
                 KafkaStreams app = app(copying("orders-.*"), on.apply(splashdam))) {
             app.start();

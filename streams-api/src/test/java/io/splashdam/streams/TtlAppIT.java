@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
@@ -49,7 +50,7 @@ class TtlAppIT {
     void rowsOfAnEarlierRunEndInTheNext() {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             List.of("in", "out").forEach(topic -> splashdam.client().createTopicIfAbsent(topic, 1, Map.of()));
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             lines.writeByKey("in", "a", "1", 1_000);
             try (KafkaStreams app = start(splashdam)) {
                 await().until(() -> lines.records("out") == 1);
@@ -58,7 +59,7 @@ class TtlAppIT {
         }
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
                 KafkaStreams app = start(splashdam)) {
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             lines.writeByKey("in", "b", "2", 61_000);
             await().until(() -> lines.records("out") == 3); // b, and that a is no more
             assertThat(app.<String, String>store("rows").get("a")).isNull();
@@ -77,7 +78,7 @@ class TtlAppIT {
                             .isTrue();
                 }
             }
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             lines.writeByKey("in", "a", "1", 1_000);
             try (KafkaStreams app = start(splashdam)) {
                 await().until(() -> lines.records("out") == 1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -72,19 +73,19 @@ class WatermarkAppIT {
 
     private void awaitClosed(Map<String, Long> expected) {
         await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(new Lines(splashdam.client()).words("closed"))
+                .untilAsserted(() -> assertThat(new Lines(Broker.of(splashdam).client()).words("closed"))
                         .isEqualTo(expected));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"LOCAL", "PACKED"})
     void anIdlePartitionDoesNotHoldWindowsBackAndARestartDoesNotCloseThemAgain(ExchangeMode exchange) throws Exception {
-        new Lines(splashdam.client()).write(0, "1", "2", "10");
+        new Lines(Broker.of(splashdam).client()).write(0, "1", "2", "10");
         try (KafkaStreams app = app(exchange)) {
             app.start();
             awaitClosed(Map.of("closed-2", 1L));
         }
-        new Lines(splashdam.client()).write(0, "11", "12", "20");
+        new Lines(Broker.of(splashdam).client()).write(0, "11", "12", "20");
         try (KafkaStreams app = app(exchange)) {
             app.start();
             awaitClosed(Map.of("closed-2", 1L, "closed-3", 1L));
@@ -100,7 +101,7 @@ class WatermarkAppIT {
 
     @Test
     void yearsWithoutRecordsAreSkipped() {
-        new Lines(splashdam.client()).write(0, "1700000000000", "1700000000001", "1750000000000");
+        new Lines(Broker.of(splashdam).client()).write(0, "1700000000000", "1700000000001", "1750000000000");
         try (KafkaStreams app = app(ExchangeMode.LOCAL)) {
             app.start();
             awaitClosed(Map.of("closed-2", 1L));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
@@ -84,7 +85,7 @@ class WordCountAppIT {
         Path data = temp.resolve("data");
         try (Splashdam splashdam = Splashdam.open(data)) {
             createTopics(splashdam);
-            Lines lines = new Lines(splashdam.client());
+            Lines lines = new Lines(Broker.of(splashdam).client());
             try (KafkaStreams app =
                     new KafkaStreams(wordCount(), config().with("default.dsl.store", kind), Embedded.on(splashdam))) {
                 List<State> states = new ArrayList<>();
@@ -105,7 +106,7 @@ class WordCountAppIT {
             app.start();
             assertThat(app.await(State.RUNNING, Duration.ofSeconds(20))).isTrue();
             awaitTable(app, Map.of("a", 3L, "b", 2L, "c", 1L, "d", 1L));
-            Map<String, Long> written = new Lines(splashdam.client()).readCounts("counted");
+            Map<String, Long> written = new Lines(Broker.of(splashdam).client()).readCounts("counted");
             assertThat(written).isEqualTo(Map.of("a", 3L, "b", 2L, "c", 1L, "d", 1L));
         }
     }
@@ -116,7 +117,7 @@ class WordCountAppIT {
             createTopics(splashdam);
             try (KafkaStreams app = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam))) {
                 app.start();
-                new Lines(splashdam.client()).write(0, "a b a");
+                new Lines(Broker.of(splashdam).client()).write(0, "a b a");
                 awaitTable(app, Map.of("a", 2L, "b", 1L));
                 app.close();
                 app.cleanUp();
@@ -137,9 +138,10 @@ class WordCountAppIT {
                 createTopics(splashdam);
                 try (KafkaStreams app = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam))) {
                     app.start();
-                    new Lines(splashdam.client()).write(0, data.equals(first) ? "x" : "a b a");
+                    new Lines(Broker.of(splashdam).client()).write(0, data.equals(first) ? "x" : "a b a");
                     await().atMost(Duration.ofSeconds(20))
-                            .until(() -> table(app).equals(new Lines(splashdam.client()).words("lines")));
+                            .until(() -> table(app)
+                                    .equals(new Lines(Broker.of(splashdam).client()).words("lines")));
                 }
             }
         }
@@ -195,7 +197,7 @@ class WordCountAppIT {
                 .to("counted", Produced.with(Serdes.String(), Serdes.String()));
         try (Splashdam splashdam = Splashdam.inMemory()) {
             createTopics(splashdam);
-            new Lines(splashdam.client()).write(1, "1", "2", "x", "4");
+            new Lines(Broker.of(splashdam).client()).write(1, "1", "2", "x", "4");
             try (KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
                 app.start();
                 assertThatThrownBy(app::awaitEnd).cause().isSameAs(app.failure());
@@ -208,7 +210,7 @@ class WordCountAppIT {
                 assertThat(splashdam.client().endOffset("counted", 0)
                                 + splashdam.client().endOffset("counted", 1))
                         .isZero();
-                assertThat(splashdam
+                assertThat(Broker.of(splashdam)
                                 .client()
                                 .groupOffsets()
                                 .committed("word-count")
@@ -225,9 +227,9 @@ class WordCountAppIT {
         createTopics(splashdam);
         KafkaStreams app = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam));
         app.start();
-        new Lines(splashdam.client()).write(0, "a");
+        new Lines(Broker.of(splashdam).client()).write(0, "a");
         awaitTable(app, Map.of("a", 1L));
-        new Lines(splashdam.client()).write(0, "a b");
+        new Lines(Broker.of(splashdam).client()).write(0, "a b");
         splashdam.close();
         assertThat(app.close(Duration.ofSeconds(20))).isTrue();
         assertThat(app.state().hasCompletedShutdown()).isTrue();
@@ -246,8 +248,8 @@ class WordCountAppIT {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             createTopics(splashdam);
             splashdam.client().createTopicIfAbsent("others", 1, Map.of());
-            new Lines(splashdam.client()).write("lines", 0, "a");
-            new Lines(splashdam.client()).write("others", 0, "b");
+            new Lines(Broker.of(splashdam).client()).write("lines", 0, "a");
+            new Lines(Broker.of(splashdam).client()).write("others", 0, "b");
             try (KafkaStreams app =
                     new KafkaStreams(builder.build(), config().with("num.stream.threads", 2), Embedded.on(splashdam))) {
                 app.start();
@@ -255,7 +257,11 @@ class WordCountAppIT {
             }
             assertThat(threads)
                     .containsExactlyInAnyOrder("lines word-count-StreamThread-1", "others word-count-StreamThread-2");
-            assertThat(splashdam.client().groupOffsets().committed("word-count").join())
+            assertThat(Broker.of(splashdam)
+                            .client()
+                            .groupOffsets()
+                            .committed("word-count")
+                            .join())
                     .isEqualTo(Map.of(
                             new TopicPartition("lines", 0), 1L,
                             new TopicPartition("others", 0), 1L));
@@ -271,7 +277,7 @@ class WordCountAppIT {
             for (int i = 0; i < 5_000; i++) {
                 builder.append(1L, null, ("a w" + i % 7).getBytes(StandardCharsets.UTF_8));
             }
-            splashdam.client().append("lines", 0, builder.build());
+            Broker.of(splashdam).client().append("lines", 0, builder.build());
             try (KafkaStreams app = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam))) {
                 app.start();
                 await().atMost(Duration.ofSeconds(20))
@@ -286,13 +292,14 @@ class WordCountAppIT {
     void everyUpdateLeavesWhenTheCacheIsOff() {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             createTopics(splashdam);
-            new Lines(splashdam.client()).write(1, "a a a");
+            new Lines(Broker.of(splashdam).client()).write(1, "a a a");
             try (KafkaStreams app = new KafkaStreams(
                     wordCount(), config().with("statestore.cache.max.bytes", 0), Embedded.on(splashdam))) {
                 app.start();
                 awaitTable(app, Map.of("a", 3L));
             }
-            assertThat(new Lines(splashdam.client()).records("counted")).isEqualTo(3);
+            assertThat(new Lines(Broker.of(splashdam).client()).records("counted"))
+                    .isEqualTo(3);
         }
     }
 }

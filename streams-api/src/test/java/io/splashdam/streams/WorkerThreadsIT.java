@@ -3,11 +3,13 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.commit.InputOffsets;
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
 import io.splashdam.streams.kstream.Async;
@@ -151,7 +153,7 @@ class WorkerThreadsIT {
         BatchBuilder later = new BatchBuilder();
         later.begin(ByteBuffer.allocate(1024));
         later.append(1_000_000L, null, "later".getBytes(StandardCharsets.UTF_8));
-        splashdam.client().append("numbers", PARTITIONS, later.build());
+        Broker.of(splashdam).client().append("numbers", PARTITIONS, later.build());
         Set<String> seen = ConcurrentHashMap.newKeySet();
         CompletableFuture<Boolean> isClosing = new CompletableFuture<>();
         AtomicInteger aggregated = new AtomicInteger();
@@ -197,7 +199,8 @@ class WorkerThreadsIT {
         KafkaStreams app = start(mapper, (key, value) -> {}, config().with("statestore.cache.max.bytes", 0));
         try (app) {
             soon().until(() -> seen.get() > 0);
-            InputOffsets read = app.internals().started().threads().get(0).inputOffsets();
+            InputOffsets read =
+                    app.unwrap(Lifecycle.class).started().threads().get(0).inputOffsets();
             soon().until(() -> IntStream.range(0, PARTITIONS)
                     .allMatch(partition -> read.lastRead(new TopicPartition("numbers", partition)) == 9_999));
             app.close(Duration.ZERO);
@@ -224,7 +227,7 @@ class WorkerThreadsIT {
     @Test
     void resultsBeforeALargeBatchMayExceedOneTransaction() {
         useSmallTransactions();
-        Lines lines = new Lines(splashdam.client());
+        Lines lines = new Lines(Broker.of(splashdam).client());
         for (int batch = 0; batch < 10; batch++) {
             lines.write("numbers", 0, Collections.nCopies(1_100, "0 000").toArray(String[]::new));
         }
@@ -334,7 +337,7 @@ class WorkerThreadsIT {
     }
 
     private long committedInputs() {
-        return splashdam.client().groupOffsets().committed("workers").join().values().stream()
+        return Broker.of(splashdam).client().groupOffsets().committed("workers").join().values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
     }
@@ -377,13 +380,13 @@ class WorkerThreadsIT {
                 for (int offset = first; offset < Math.min(records, first + 1000); offset++) {
                     batch.append(5L, null, (partition + " " + offset).getBytes(StandardCharsets.UTF_8));
                 }
-                splashdam.client().append("numbers", partition, batch.build());
+                Broker.of(splashdam).client().append("numbers", partition, batch.build());
             }
         }
     }
 
     private Map<String, Long> counts() {
-        return new Lines(splashdam.client()).readCounts("counted");
+        return new Lines(Broker.of(splashdam).client()).readCounts("counted");
     }
 
     private void awaitCounts(long each) {

@@ -1,5 +1,6 @@
 package io.splashdam.app.demo;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.LocalClient;
@@ -40,7 +41,7 @@ final class DemoRun {
     private long lines;
 
     DemoRun(Splashdam splashdam, Path stateDirectory) {
-        client = splashdam.client();
+        client = Broker.of(splashdam).client();
         readyMs = ManagementFactory.getRuntimeMXBean().getUptime();
         client.createTopicIfAbsent(WordCount.LINES, PARTITIONS, Map.of());
         client.createTopicIfAbsent(WordCount.COUNTS, PARTITIONS, Map.of());

@@ -1,5 +1,6 @@
 package io.splashdam.app.demo;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.samples.shop.Shop;
 import io.splashdam.shell.StopSignal;
@@ -26,7 +27,7 @@ final class ShopDemo {
                 var directory = TemporaryDirectory.create("splashdam-demo");
                 Splashdam splashdam = Splashdam.open(directory.path(), Shop.SETTINGS)) {
             String bootstrap = splashdam.listen(0);
-            String url = Objects.requireNonNull(splashdam.broker().console()).url();
+            String url = Objects.requireNonNull(Broker.of(splashdam).console()).url();
             Shop.run(
                     splashdam,
                     bootstrap,

@@ -4,7 +4,7 @@ import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.StreamsConfig;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.Topology;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -111,8 +111,7 @@ final class ApplicationClass {
                             + " in docs/from-kafka-streams.md",
                     "");
         }
-        if (!Modifier.isStatic(method.getModifiers())
-                || !ProcessorTopology.class.isAssignableFrom(method.getReturnType())) {
+        if (!Modifier.isStatic(method.getModifiers()) || !Topology.class.isAssignableFrom(method.getReturnType())) {
             throw notAnApplication(type);
         }
         // Neither the class nor the method has to be public.
@@ -122,9 +121,9 @@ final class ApplicationClass {
 
     // The method has no parameter for the settings.
     @SuppressWarnings("unused")
-    private static ProcessorTopology topology(Class<?> type, Method method, StreamsConfig config) {
+    private static Topology topology(Class<?> type, Method method, StreamsConfig config) {
         try {
-            return (ProcessorTopology) method.invoke(null);
+            return (Topology) method.invoke(null);
         } catch (InvocationTargetException e) {
             throw threw(type, e);
         } catch (IllegalAccessException e) {

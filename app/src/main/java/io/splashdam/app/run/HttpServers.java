@@ -1,8 +1,10 @@
 package io.splashdam.app.run;
 
 import io.splashdam.broker.config.ConsoleConfig;
-import io.splashdam.connect.pipeline.Pipeline;
+import io.splashdam.broker.console.Site;
 import io.splashdam.connect.pipeline.PipelineApplication;
+import io.splashdam.connect.pipeline.PipelineInstance;
+import io.splashdam.connect.runtime.ConnectorSites;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -24,7 +26,7 @@ final class HttpServers implements AutoCloseable {
     private @Nullable ApplicationConsole console;
 
     /** Opens the servers for a pipeline that has not started. Logins are checked with the settings of its first application. */
-    void open(PipelineDefinition definition, Pipeline pipeline, LogClient logClient) {
+    void open(PipelineDefinition definition, PipelineInstance pipeline, LogClient logClient) {
         PipelineSettings settings = definition.settings();
         List<PipelineApplication> applications = definition.parts().applications();
         StreamsConfig first = applications.isEmpty()
@@ -37,7 +39,7 @@ final class HttpServers implements AutoCloseable {
         if (address != null) {
             http = StateServer.start(config, connection, address);
             pipeline.apps().forEach(http::add);
-            pipeline.connectors().showOn(http.site());
+            pipeline.connectors().unwrap(ConnectorSites.class).showOn(http.unwrap(Site.class));
         }
         ConsoleConfig at = ConsoleConfig.OF_APPLICATIONS.withListener(settings.console());
         if (settings.embedded() == null && at.listen() != null) {
@@ -54,10 +56,10 @@ final class HttpServers implements AutoCloseable {
         return config;
     }
 
-    private void openConsole(StreamsConfig config, LogClient connection, ConsoleConfig at, Pipeline pipeline) {
+    private void openConsole(StreamsConfig config, LogClient connection, ConsoleConfig at, PipelineInstance pipeline) {
         try {
             console = ApplicationConsole.start(config, connection, at, pipeline.apps());
-            pipeline.connectors().showOn(console.site());
+            pipeline.connectors().unwrap(ConnectorSites.class).showOn(console.site());
         } catch (StartFailure e) {
             // A console that nobody has asked for must not stop an application that logs in with a certificate or
             // token.

@@ -5,6 +5,7 @@ import io.splashdam.app.worker.WorkerPlace;
 import io.splashdam.app.worker.WorkerSettings;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.connect.runtime.ConnectRunner;
+import io.splashdam.connect.runtime.ConnectorSites;
 import io.splashdam.shell.CommandFailure;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,8 +47,8 @@ final class PipelinePlugins implements AutoCloseable {
         if (worker == null) {
             return () -> true;
         }
-        others.sites().forEach(worker.shown()::showOn);
-        stopPushing = others.pushReports(worker.shown()::pushed);
+        others.unwrap(ConnectorSites.class).sites().forEach(worker.shown()::showOn);
+        stopPushing = others.unwrap(ConnectorSites.class).pushReports(worker.shown()::pushed);
         return worker.start()::isDone;
     }
 

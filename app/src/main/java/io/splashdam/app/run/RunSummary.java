@@ -6,6 +6,7 @@ import io.splashdam.shell.Table;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.metrics.AppMeter.Totals;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -25,7 +26,7 @@ record RunSummary(List<KafkaStreams> apps) {
     void print(PrintStream out) {
         Table table = new Table("APPLICATION", "READ", "WRITTEN", "SAVED", "DROPPED");
         for (KafkaStreams app : apps) {
-            ProcessorTopology topology = app.internals().topology();
+            ProcessorTopology topology = app.unwrap(Lifecycle.class).topology();
             long read = received(
                     app,
                     node -> node instanceof SourceNode source
@@ -46,7 +47,7 @@ record RunSummary(List<KafkaStreams> apps) {
         List<String> losses = new ArrayList<>();
         for (KafkaStreams app : apps) {
             totals(app)
-                    .forEach((node, sums) -> app.internals()
+                    .forEach((node, sums) -> app.unwrap(Lifecycle.class)
                             .context()
                             .lateLoss(node, sums.records())
                             .ifPresent(text -> losses.add(id(app) + ": " + text)));
@@ -58,7 +59,7 @@ record RunSummary(List<KafkaStreams> apps) {
 
     private static long received(KafkaStreams app, Predicate<TopologyNode> isCounted) {
         Map<String, Totals> totals = totals(app);
-        return app.internals().topology().subTopologies().stream()
+        return app.unwrap(Lifecycle.class).topology().subTopologies().stream()
                 .flatMap(part -> part.nodes().stream())
                 .filter(isCounted)
                 .mapToLong(node -> totals.getOrDefault(node.name(), Totals.NONE).records())
@@ -74,10 +75,11 @@ record RunSummary(List<KafkaStreams> apps) {
     }
 
     private static Map<String, Totals> totals(KafkaStreams app) {
-        return new TreeMap<>(app.internals().context().metrics().meter().totals());
+        return new TreeMap<>(
+                app.unwrap(Lifecycle.class).context().metrics().meter().totals());
     }
 
     private static String id(KafkaStreams app) {
-        return app.internals().context().settings().applicationId();
+        return app.unwrap(Lifecycle.class).context().settings().applicationId();
     }
 }

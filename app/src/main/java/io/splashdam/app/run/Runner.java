@@ -2,12 +2,13 @@ package io.splashdam.app.run;
 
 import io.splashdam.app.worker.WorkerPlace;
 import io.splashdam.app.worker.WorkerSettings;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.local.LocalException;
-import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.PipelineEnd;
+import io.splashdam.connect.pipeline.PipelineInstance;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.shell.CommandFailure;
@@ -139,20 +140,20 @@ final class Runner {
 
     private void runEmbedded(PipelineParts parts, Path data) throws InterruptedException {
         try (Splashdam splashdam = open(data)) {
-            splashdam.broker().config().warnings().forEach(log::warn);
+            Broker.of(splashdam).config().warnings().forEach(log::warn);
             Integer port = definition.settings().listen();
             String kafka = port == null ? null : splashdam.listen(port);
             String where = kafka == null ? "data=" + data : "kafka=" + kafka + " data=" + data;
-            ConsoleFactory.Server console = splashdam.broker().console();
-            ConsoleFactory.Server registry = splashdam.broker().schemaRegistry();
+            ConsoleFactory.Server console = Broker.of(splashdam).console();
+            ConsoleFactory.Server registry = Broker.of(splashdam).schemaRegistry();
             run(
                     parts,
-                    Embedded.on(splashdam),
+                    Embedded.on(splashdam).unwrap(LogClient.class),
                     where
                             + (console == null ? "" : " console=" + console.url())
                             + (registry == null ? "" : " schemas=" + registry.url()),
                     worker -> WorkerPlace.inBroker(
-                            splashdam.broker(), data, () -> kafka == null ? splashdam.listen(0) : kafka));
+                            Broker.of(splashdam), data, () -> kafka == null ? splashdam.listen(0) : kafka));
         }
     }
 
@@ -179,7 +180,7 @@ final class Runner {
             throws InterruptedException {
         long beginNs = System.nanoTime();
         ConnectorProgress progress = new ConnectorProgress(beginNs);
-        Pipeline pipeline = new Pipeline(parts, logClient, definition.clientSettings());
+        PipelineInstance pipeline = new PipelineInstance(parts, logClient, definition.clientSettings());
         if (planReport != null) {
             try (pipeline) {
                 planReport.print(parts, pipeline.plans());
@@ -213,11 +214,11 @@ final class Runner {
         RunSummary summary = new RunSummary(isEnding ? pipeline.apps() : List.of());
         summary.print(out);
         printDropped(pipeline.apps());
-        print(progress.summary(pipeline.status(), System.nanoTime()));
+        print(progress.summary(pipeline.connectors().status(), System.nanoTime()));
         summary.expectFewLateRecords();
     }
 
-    private static void start(Pipeline pipeline, PipelineParts parts) {
+    private static void start(PipelineInstance pipeline, PipelineParts parts) {
         try {
             pipeline.startHeld();
         } catch (StartFailure e) {
@@ -229,7 +230,7 @@ final class Runner {
     }
 
     /** Waits without a limit, because a restore or a load can take long. Returns false if the pipeline stops. */
-    private boolean await(Pipeline pipeline, BooleanSupplier isDone) throws InterruptedException {
+    private boolean await(PipelineInstance pipeline, BooleanSupplier isDone) throws InterruptedException {
         while (keepsRunning(pipeline, START_CHECK_MS)) {
             if (isDone.getAsBoolean()) {
                 return true;
@@ -239,16 +240,16 @@ final class Runner {
     }
 
     /** Plugins are stopped before the pipeline is drained, so that no record arrives behind a closed window. */
-    private void endSources(Pipeline pipeline, PipelinePlugins plugins, ConnectorProgress progress)
+    private void endSources(PipelineInstance pipeline, PipelinePlugins plugins, ConnectorProgress progress)
             throws InterruptedException {
         BooleanSupplier hasEnded = isEnding ? plugins.endSources() : () -> true;
         while (!hasEnded.getAsBoolean() && keepsRunning(pipeline, END_CHECK_MS)) {
-            print(progress.line(pipeline.status(), System.nanoTime()));
+            print(progress.line(pipeline.connectors().status(), System.nanoTime()));
         }
     }
 
     /** Plugins are drained last, but their dead letters can be the input of any other part. */
-    private void followDeadLetters(Pipeline pipeline, PipelinePlugins plugins, ConnectorProgress progress)
+    private void followDeadLetters(PipelineInstance pipeline, PipelinePlugins plugins, ConnectorProgress progress)
             throws InterruptedException {
         for (PluginDefinition plugin : definition.parts().plugins()) {
             if (plugin.deadLetterTopic() != null && keepsRunning(pipeline, 0)) {
@@ -257,11 +258,12 @@ final class Runner {
         }
     }
 
-    private void follow(Pipeline pipeline, PipelinePlugins plugins, ConnectorProgress progress, boolean isClosing)
+    private void follow(
+            PipelineInstance pipeline, PipelinePlugins plugins, ConnectorProgress progress, boolean isClosing)
             throws InterruptedException {
         try (@Nullable PipelineEnd end = isEnding ? pipeline.end(isClosing) : null) {
             while (keepsRunning(pipeline, end == null ? CHECK_MS : END_CHECK_MS) && (end == null || !end.advance())) {
-                print(progress.line(pipeline.status(), System.nanoTime()));
+                print(progress.line(pipeline.connectors().status(), System.nanoTime()));
             }
             if (end != null && keepsRunning(pipeline, 0)) {
                 await(pipeline, plugins.drain());
@@ -274,7 +276,7 @@ final class Runner {
         }
     }
 
-    private boolean keepsRunning(Pipeline pipeline, long waitMs) throws InterruptedException {
+    private boolean keepsRunning(PipelineInstance pipeline, long waitMs) throws InterruptedException {
         return !stopRequested.await(waitMs, TimeUnit.MILLISECONDS) && !pipeline.hasStopped();
     }
 
@@ -286,7 +288,7 @@ final class Runner {
         stopRequested.countDown();
     }
 
-    private void throwFailure(Pipeline pipeline) {
+    private void throwFailure(PipelineInstance pipeline) {
         List<KafkaStreams> apps = pipeline.apps();
         for (int i = 0; i < apps.size(); i++) {
             Throwable failure = apps.get(i).failure();

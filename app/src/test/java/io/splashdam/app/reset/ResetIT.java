@@ -194,7 +194,8 @@ class ResetIT {
             assertThat(command("reset FILE --execute").exitCode()).isEqualTo(5);
             String bootstrap = splashdam.listen(0);
             place = "--bootstrap " + bootstrap + " --set state.dir=" + temp.resolve("none");
-            for (LogClient log : List.of(Embedded.on(splashdam), KafkaCluster.at(bootstrap, Map.of()))) {
+            for (LogClient log :
+                    List.of(Embedded.on(splashdam).unwrap(LogClient.class), KafkaCluster.at(bootstrap, Map.of()))) {
                 StreamsConfig config = StreamsConfig.of("p-sum")
                         .with("exchange", "local")
                         .with("state.dir", temp.resolve("own").toString());

@@ -38,7 +38,7 @@ class PipelineFileIT {
 
     private void inspect(Consumer<LogClient> assertions) {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
-            assertions.accept(Embedded.on(splashdam));
+            assertions.accept(Embedded.on(splashdam).unwrap(LogClient.class));
         }
     }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.app.Main;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
-import io.splashdam.connect.pipeline.Pipeline;
+import io.splashdam.connect.pipeline.PipelineInstance;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import java.io.IOException;
@@ -39,16 +39,16 @@ class SharedPipelineIT {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"), BROKER)) {
             String bootstrap = splashdam.listen(0);
             var definition = PipelineDefinition.read(null, file, List.of(), Map.of("bootstrap", bootstrap));
-            Supplier<Pipeline> instance = () ->
-                    new Pipeline(definition.parts(), KafkaCluster.at(bootstrap, Map.of()), definition.clientSettings());
-            try (Pipeline second = instance.get()) {
-                try (Pipeline first = instance.get()) {
+            Supplier<PipelineInstance> instance = () -> new PipelineInstance(
+                    definition.parts(), KafkaCluster.at(bootstrap, Map.of()), definition.clientSettings());
+            try (PipelineInstance second = instance.get()) {
+                try (PipelineInstance first = instance.get()) {
                     first.start();
                     await().atMost(TIMEOUT)
                             .until(() -> first.connectors().status("out").records() == 20);
                     second.start();
                     await().atMost(TIMEOUT)
-                            .until(() -> second.status().stream()
+                            .until(() -> second.connectors().status().stream()
                                     .allMatch(status -> status.state() == ConnectorState.STANDBY));
                     assertThat(first.hasStopped()).isFalse();
                 }

@@ -3,6 +3,7 @@ package io.splashdam.app.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.Main;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.shell.Terminal;
 import java.io.ByteArrayOutputStream;
@@ -82,7 +83,7 @@ class BrokerCommandIT {
         // Either this broker or another process has the port 9644.
         try (Splashdam first = Splashdam.inMemory(Map.of("console.listener", "auto"))) {
             assertThat(startAndAskTheConsole())
-                    .isNotEqualTo(first.broker().console().url());
+                    .isNotEqualTo(Broker.of(first).console().url());
         }
     }
 

@@ -1,26 +1,18 @@
 package io.splashdam.connect.pipeline;
 
 import io.splashdam.connect.runtime.ConnectRunner;
-import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.runtime.ConnectorStatus;
-import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.engine.app.Lifecycle;
-import io.splashdam.streams.engine.changes.StatePlan;
-import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.ResetMarker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Runs applications together with their connectors.
+ * Runs an application together with its connectors.
  *
  * <pre>{@code
  * builder.stream(Sources.of("lines", FileTail.of(Path.of("access.log"))), Consumed.with(Serdes.String(), Serdes.String()))
@@ -32,161 +24,48 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * Several processes can run the same pipeline on a cluster. They share the tasks of the applications. Each connector, and
- * each application with {@code exchange=local}, runs in one elected process, and the others stand by.
+ * Several processes can run the same pipeline on a cluster. They share the tasks of the application. Each connector, and
+ * an application with {@code exchange=local}, runs in one elected process, and the others stand by.
  *
  * <p>A connector that fails does not stop the others. New records wait in its topic, {@link #status} returns the reason,
  * and {@link ConnectRunner#restart} continues. An embedded broker closes its pipelines before it stops. Thread-safe.
  */
 public final class Pipeline implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Pipeline.class);
-
-    private static final long CHECK_MS = 5;
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
-
-    private final PipelineParts parts;
-    private final LogClient logClient;
-    private final List<KafkaStreams> apps;
-    private final ConnectRunner connectors;
-    private volatile Runnable leaveHost = () -> {};
+    private final PipelineInstance instance;
 
     /**
-     * Creates a pipeline with one application. {@link #start} starts it.
+     * Creates a pipeline. {@link #start} starts it.
      *
-     * @param logClient is closed with the pipeline
+     * @param connection is closed with the pipeline
      */
-    public Pipeline(Topology topology, StreamsConfig config, LogClient logClient) {
-        this(
-                new PipelineParts(
-                        config.applicationId(),
-                        List.of(new PipelineApplication(config.applicationId(), config, topology)),
-                        PipelineConnectors.of(topology),
-                        List.of()),
-                logClient,
-                Map.of());
+    public Pipeline(Topology topology, StreamsConfig config, LogConnection connection) {
+        var app = new PipelineApplication(config.applicationId(), config, topology);
+        var parts = new PipelineParts(app.name(), List.of(app), PipelineConnectors.of(app.topology()), List.of());
+        this.instance = new PipelineInstance(parts, connection.unwrap(LogClient.class), Map.of());
     }
 
     /**
-     * Creates a pipeline with any number of applications.
-     *
-     * @param logClient is closed with the pipeline
-     * @param clientSettings the settings of the connectors for Kafka and a schema registry. The applications have their own
-     */
-    public Pipeline(PipelineParts parts, LogClient logClient, Map<String, String> clientSettings) {
-        this.parts = parts;
-        LogClient shared = parts.namedTopics().stream()
-                .findFirst()
-                .map(logClient::withElections)
-                .orElse(logClient);
-        this.logClient = shared.withSettings(clientSettings);
-        this.apps = parts.applications().stream()
-                .map(each -> new KafkaStreams(each.topology().withoutConnectors(), each.config(), shared))
-                .toList();
-        Lifecycle.connect(apps.stream().map(KafkaStreams::internals).toList());
-        Map<String, ?> registry = apps.size() == 1 && !clientSettings.containsKey(RegistryClient.URL)
-                ? parts.applications().get(0).config().originals()
-                : clientSettings;
-        this.connectors = new ConnectRunner(parts.id(), this.logClient, registry);
-    }
-
-    /** Runs the checks of the topics and of all applications. Returns the topics that have to be created. */
-    private List<TopicDefinition> check() {
-        List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);
-        if (!parts.plugins().isEmpty()) {
-            // Unlike our own sources, plugins do not notice that an unfinished reset has emptied their topics.
-            var unused = ResetMarker.generation(logClient, parts.id());
-        }
-        apps.forEach(app -> app.internals().check(partitionCounts(missing)));
-        new RenameCheck(parts, logClient).verify();
-        return missing;
-    }
-
-    /** Returns for each application what a start would do with its state. Changes nothing. */
-    public List<StatePlan> plans() {
-        Map<String, Integer> planned = partitionCounts(TopicPlan.missingTopics(parts, logClient));
-        new RenameCheck(parts, logClient).verify();
-        return apps.stream().map(app -> app.internals().plan(planned)).toList();
-    }
-
-    /** Joined topics either all have a number of partitions, or all get the default of the brokers. */
-    private static Map<String, Integer> partitionCounts(List<TopicDefinition> topics) {
-        return topics.stream()
-                .collect(Collectors.toMap(TopicDefinition::name, topic -> Math.max(1, topic.partitions())));
-    }
-
-    /**
-     * Runs all checks, creates the missing topics, and starts the applications and the connectors.
+     * Runs all checks, creates the missing topics, and starts the application and the connectors.
      *
      * @throws RuntimeException as {@link KafkaStreams#start} does
      */
     public void start() {
-        check().forEach(topic -> {
-            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), topic.settings());
-            // An embedded broker logs it itself.
-            if (logClient.host() == null) {
-                log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
-            }
-        });
-        apps.forEach(KafkaStreams::start);
-        parts.connectors().forEach(connector -> connector.start(connectors));
-        HostBroker host = logClient.host();
-        if (host != null) {
-            leaveHost = host.beforeClose(this::close);
-        }
-        log.info(
-                "Started pipeline {} with {} connectors",
-                parts.id(),
-                parts.connectors().size() + parts.plugins().size());
+        instance.start();
     }
 
-    /**
-     * Starts like {@link #start}, but copies and processes no records until {@link #release} is called. This lets a
-     * program stop first if a store, file or table cannot be opened.
-     */
-    public void startHeld() {
-        apps.forEach(KafkaStreams::pause);
-        connectors.hold();
-        start();
-    }
-
-    /** Returns true if all stores have been restored, and all connectors have been opened or wait to be. */
-    public boolean isOpen() {
-        return connectors.isOpen() && apps.stream().allMatch(app -> app.state() == KafkaStreams.State.RUNNING);
-    }
-
-    /**
-     * Begins to fill the tables of a held pipeline that {@linkplain #isOpen is open}.
-     *
-     * @param isEnding true if the sources were created with {@code once()}
-     */
-    public TableLoad loadTables(boolean isEnding) {
-        return new TableLoad(parts, apps, connectors, isEnding);
-    }
-
-    /** Lets the records flow after {@link #startHeld}. */
-    public void release() {
-        apps.forEach(KafkaStreams::resume);
-        connectors.release();
-    }
-
-    /** Returns the first application. */
+    /** Returns the application. */
     public KafkaStreams app() {
-        return apps.get(0);
-    }
-
-    /** Returns the applications, in the order of their definitions. */
-    public List<KafkaStreams> apps() {
-        return apps;
+        return instance.apps().get(0);
     }
 
     /** Returns the runner of the connectors, which can pause and restart them. */
     public ConnectRunner connectors() {
-        return connectors;
+        return instance.connectors();
     }
 
     /** Returns the status of each connector, in the order in which the topology uses them. */
     public List<ConnectorStatus> status() {
-        return connectors.status();
+        return connectors().status();
     }
 
     /**
@@ -195,46 +74,12 @@ public final class Pipeline implements AutoCloseable {
      * programs that end, and for tests.
      */
     public boolean awaitExhausted(Duration timeout) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + timeout.toNanos();
-        try (PipelineEnd end = end(false)) {
-            while (!end.advance()) {
-                if (hasStopped() || System.nanoTime() - deadlineNs > 0) {
-                    return false;
-                }
-                Thread.sleep(CHECK_MS);
-            }
-            return true;
-        }
+        return instance.awaitExhausted(timeout);
     }
 
-    /**
-     * Returns the steps that bring a started pipeline to its end.
-     *
-     * @param closesWindows true if the last windows are closed, as by {@link KafkaStreams#endInput}
-     */
-    public PipelineEnd end(boolean closesWindows) {
-        return new PipelineEnd(parts, apps, connectors, logClient, closesWindows);
-    }
-
-    /** Returns true if a connector has failed, or an application has failed or has been closed. */
-    public boolean hasStopped() {
-        return apps.stream().anyMatch(app -> app.state().hasStartedOrFinishedShuttingDown())
-                || status().stream().anyMatch(each -> each.state() == ConnectorState.FAILED);
-    }
-
-    /** Commits and stops the applications, for which it waits up to 30 seconds, and then stops the connectors. */
+    /** Commits and stops the application, for which it waits up to 30 seconds, and then stops the connectors. */
     @Override
     public void close() {
-        try {
-            long deadlineNs = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
-            apps.forEach(app -> app.close(Duration.ZERO));
-            apps.forEach(app -> app.close(Duration.ofNanos(Math.max(0, deadlineNs - System.nanoTime()))));
-        } finally {
-            connectors.close();
-            // A log client opens its connections again if it is used after its application has closed it.
-            apps.forEach(app -> app.internals().context().logClient().close());
-            logClient.close();
-            leaveHost.run();
-        }
+        instance.close();
     }
 }

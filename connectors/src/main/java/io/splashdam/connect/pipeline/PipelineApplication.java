@@ -1,6 +1,7 @@
 package io.splashdam.connect.pipeline;
 
 import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -15,9 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name identifies it in messages and diagrams
  * @param config its settings, with an {@code application.id} of its own
- * @param topology may declare connectors
+ * @param definition may declare connectors
  */
-public record PipelineApplication(String name, StreamsConfig config, ProcessorTopology topology) {
+public record PipelineApplication(String name, StreamsConfig config, Topology definition) {
+    /** Returns the engine's side of the topology. */
+    public ProcessorTopology topology() {
+        return definition.unwrap(ProcessorTopology.class);
+    }
+
     /** Returns the dead letter topic, or null if there is none. */
     public @Nullable String deadLetterTopic() {
         return config.getString("errors.dead.letter.queue.topic.name");
@@ -26,7 +32,7 @@ public record PipelineApplication(String name, StreamsConfig config, ProcessorTo
     /** Returns the output topics and the dead letter topic, without those that are chosen for each record. */
     public Set<String> writtenTopics() {
         Set<String> topics = new TreeSet<>();
-        sinks().filter(sink -> sink.topicExtractor() == null && !topology.isRepartition(sink.topic()))
+        sinks().filter(sink -> sink.topicExtractor() == null && !topology().isRepartition(sink.topic()))
                 .forEach(sink -> topics.add(sink.topic()));
         Optional.ofNullable(deadLetterTopic()).ifPresent(topics::add);
         return topics;
@@ -34,7 +40,7 @@ public record PipelineApplication(String name, StreamsConfig config, ProcessorTo
 
     /** Returns true if a source selects this topic by a pattern. */
     boolean matches(String topic) {
-        return topology.subTopologies().stream()
+        return topology().subTopologies().stream()
                 .flatMap(part -> part.sources().stream())
                 .map(SourceNode::pattern)
                 .anyMatch(pattern -> pattern != null && pattern.matcher(topic).matches());
@@ -46,7 +52,7 @@ public record PipelineApplication(String name, StreamsConfig config, ProcessorTo
     }
 
     private Stream<SinkNode> sinks() {
-        return topology.subTopologies().stream().flatMap(part -> part.sinks().stream());
+        return topology().subTopologies().stream().flatMap(part -> part.sinks().stream());
     }
 
     /** Returns {@code app.NAME}. */

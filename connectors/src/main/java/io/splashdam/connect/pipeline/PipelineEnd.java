@@ -4,6 +4,7 @@ import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.streams.engine.app.EndOfInput;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogAccessFailure;
@@ -134,7 +135,7 @@ public final class PipelineEnd implements AutoCloseable {
     private boolean awaitCaughtUp(KafkaStreams app) throws InterruptedException {
         FutureTask<Boolean> wait = catchingUp;
         if (wait == null) {
-            wait = new FutureTask<>(() -> new CatchUp(app.internals()).await(CATCH_UP_TIMEOUT));
+            wait = new FutureTask<>(() -> new CatchUp(app.unwrap(Lifecycle.class)).await(CATCH_UP_TIMEOUT));
             Thread thread = new Thread(wait, parts.id() + "-catch-up");
             thread.setDaemon(true);
             thread.start();
@@ -164,7 +165,7 @@ public final class PipelineEnd implements AutoCloseable {
     private boolean closeWindows(Stage stage) throws InterruptedException {
         if (closing == null) {
             closing = new EndOfInput(
-                    Objects.requireNonNull(stage.app()).internals(),
+                    Objects.requireNonNull(stage.app()).unwrap(Lifecycle.class),
                     List.of(Objects.requireNonNull(stage.part())),
                     sink -> stage.leadsToOtherWindows(sink, stages));
         }
@@ -176,7 +177,8 @@ public final class PipelineEnd implements AutoCloseable {
     }
 
     private boolean hasAllTasks() {
-        return apps.stream().allMatch(app -> app.internals().started().hasAllTasks());
+        return apps.stream()
+                .allMatch(app -> app.unwrap(Lifecycle.class).started().hasAllTasks());
     }
 
     private boolean isLeftToAnother() {

@@ -90,7 +90,7 @@ public final class TableLoad {
         }
     }
 
-    /** Continues, and returns true when the pipeline can be {@linkplain Pipeline#release released}. */
+    /** Continues, and returns true when the pipeline can be {@linkplain PipelineInstance#release released}. */
     public boolean advance() {
         if (sources.isEmpty()) {
             return true;
@@ -148,7 +148,9 @@ public final class TableLoad {
     private long lag(Set<String> topics) {
         return topics.isEmpty()
                 ? 0
-                : apps.stream().mapToLong(app -> lag(app.internals(), topics)).sum();
+                : apps.stream()
+                        .mapToLong(app -> lag(app.unwrap(Lifecycle.class), topics))
+                        .sum();
     }
 
     private long lag(Lifecycle app, Set<String> topics) {

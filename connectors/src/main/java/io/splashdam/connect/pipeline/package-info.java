@@ -3,7 +3,7 @@
  *
  * <pre>
  *   source.NAME.…, sink.NAME.… ─► PipelineConnectors ┐                ┌─► TopicPlan: checks and missing topics
- *   Sources.of(…), Sinks.of(…) in a topology ────────┼─► PipelineParts ─► Pipeline ─► ConnectRunner, KafkaStreams
+ *   Sources.of(…), Sinks.of(…) in a topology ────────┼─► PipelineParts ─► PipelineInstance ─► ConnectRunner, KafkaStreams
  *   applications, declared topics ───────────────────┘                └─► PipelineEnd: drains each Stage in turn
  * </pre>
  *

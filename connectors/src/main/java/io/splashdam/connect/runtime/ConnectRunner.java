@@ -1,23 +1,19 @@
 package io.splashdam.connect.runtime;
 
-import io.splashdam.broker.console.PushedReports;
-import io.splashdam.broker.console.Site;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SourceConnector;
 import io.splashdam.schemas.client.RegistryClient;
+import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.http.ConsoleHost;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,50 +43,29 @@ public final class ConnectRunner implements AutoCloseable {
     /** By name. Guarded by {@code this}. */
     private final Map<String, ConnectorTask> tasks = new LinkedHashMap<>();
 
-    private final List<Site> sites = new ArrayList<>();
-    private final List<Runnable> leaveSites = new ArrayList<>();
+    private final ConnectorSites sites;
     private Consumer<ConnectorStatus> failureListener = status -> {};
     private boolean isHeld;
 
     /**
      * Creates a runner without connectors.
      *
-     * @param logClient is not closed by this class. The caller closes it after the runner
+     * @param connection is not closed by this class. The caller closes it after the runner
      */
-    public ConnectRunner(String applicationId, LogClient logClient) {
-        this(applicationId, logClient, Map.of());
+    public ConnectRunner(String applicationId, LogConnection connection) {
+        this(applicationId, connection, Map.of());
     }
 
     /** Creates a runner whose sinks use the schema registry that the settings name, or else that of an embedded broker. */
-    public ConnectRunner(String applicationId, LogClient logClient, Map<String, ?> registrySettings) {
+    public ConnectRunner(String applicationId, LogConnection connection, Map<String, ?> registrySettings) {
         this.applicationId = applicationId;
-        this.logClient = logClient;
+        this.logClient = connection.unwrap(LogClient.class);
+        this.sites = new ConnectorSites(logClient);
         this.registrySettings = new HashMap<>(registrySettings);
         HostBroker broker = logClient.host();
         if (broker != null && !registrySettings.containsKey(RegistryClient.URL)) {
             this.registrySettings.putAll(broker.registrySettings());
         }
-        if (broker instanceof ConsoleHost host) {
-            sites.add(host.site());
-        }
-    }
-
-    /**
-     * Shows the connectors that are started later on an HTTP server, until this runner is closed. The console of an
-     * embedded broker shows them without this call.
-     */
-    public synchronized void showOn(Site site) {
-        sites.add(site);
-    }
-
-    /** Returns the sites that show the connectors. */
-    public synchronized List<Site> sites() {
-        return List.copyOf(sites);
-    }
-
-    /** Sends further reports to the cluster's console, until the returned action is run. */
-    public Runnable pushReports(Supplier<PushedReports> reports) {
-        return logClient.pushReports(reports);
     }
 
     /**
@@ -149,9 +124,7 @@ public final class ConnectRunner implements AutoCloseable {
                     "connector " + task.name + ": there is already a connector of this name; expected a unique name");
         }
         task.setHeld(isHeld);
-        ShownConnector shown = new ShownConnector(applicationId, task);
-        sites.forEach(site -> leaveSites.add(site.addConnector(shown)));
-        leaveSites.add(logClient.pushReports(() -> new PushedReports(List.of(), List.of(shown.report()))));
+        sites.show(new ShownConnector(applicationId, task));
         task.start(failureListener);
     }
 
@@ -243,7 +216,7 @@ public final class ConnectRunner implements AutoCloseable {
         List<ConnectorTask> all;
         synchronized (this) {
             all = List.copyOf(tasks.values());
-            leaveSites.forEach(Runnable::run);
+            sites.leave();
         }
         all.forEach(ConnectorTask::stop);
         try {
@@ -258,5 +231,10 @@ public final class ConnectRunner implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(sites);
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.connect.topic;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceConnector;
+import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
@@ -11,16 +12,16 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Copies a topic of another cluster exactly once: {@code new TopicSource(() -> KafkaCluster.at("there:9092", Map.of()),
+ * Copies a topic of another cluster exactly once: {@code new TopicSource(() -> LogConnection.to("there:9092", Map.of()),
  * "orders")}. Keys, values, headers and timestamps are preserved, but offsets are not. A record goes to the partition
  * with the same number, modulo the number of partitions of the target topic.
  *
  * @param cluster opens a connection, which the source closes
  */
-public record TopicSource(Supplier<LogClient> cluster, String topic) implements SourceConnector {
+public record TopicSource(Supplier<LogConnection> cluster, String topic) implements SourceConnector {
     @Override
     public Source open(Map<String, String> committed) throws IOException {
-        LogClient logClient = cluster.get();
+        LogClient logClient = cluster.get().unwrap(LogClient.class);
         try {
             int partitions = logClient.partitionCount(topic);
             if (partitions < 0) {

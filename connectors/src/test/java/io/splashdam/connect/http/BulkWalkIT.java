@@ -3,12 +3,14 @@ package io.splashdam.connect.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.task.PartitionHash;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +54,7 @@ class BulkWalkIT {
                 key == null ? null : ByteBuffer.wrap(key),
                 value == null ? null : ByteBuffer.wrap(value.getBytes(StandardCharsets.UTF_8)),
                 List.of());
-        splashdam.client().append("rows", partition, batch.build());
+        Broker.of(splashdam).client().append("rows", partition, batch.build());
     }
 
     private static byte[] key(Random random) {
@@ -84,7 +86,7 @@ class BulkWalkIT {
             splashdam.client().createTopicIfAbsent("rows", PARTITIONS, Map.of());
             HttpTarget target = new HttpTarget(server.url(), Map.of(), random.nextBoolean(), 5_000);
             HttpSink sink = new HttpSink(target, HttpSink.Format.BULK, index, InstantSource.system());
-            String topicId = Embedded.on(splashdam).topicId("rows");
+            String topicId = Embedded.on(splashdam).unwrap(LogClient.class).topicId("rows");
             long[] offsets = new long[PARTITIONS];
             for (int run = 0; run < 4; run++) {
                 try (ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {

@@ -17,6 +17,7 @@ import io.splashdam.schemas.format.SchemaType;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.log.LogClient;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ class SchemaSinksIT {
 
     @BeforeEach
     void createTopic() {
-        Embedded.on(splashdam).createTopicIfAbsent("orders", 3, Map.of());
+        Embedded.on(splashdam).unwrap(LogClient.class).createTopicIfAbsent("orders", 3, Map.of());
     }
 
     @AfterEach

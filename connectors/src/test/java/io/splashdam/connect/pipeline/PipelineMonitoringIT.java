@@ -3,8 +3,10 @@ package io.splashdam.connect.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.console.Site;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Sink;
 import io.splashdam.connect.SinkRecord;
@@ -12,6 +14,7 @@ import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
+import io.splashdam.connect.runtime.ConnectorSites;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
@@ -61,7 +64,7 @@ class PipelineMonitoringIT {
 
     @Test
     void documentationListsAllMetrics() throws Exception {
-        String console = "127.0.0.1:" + splashdam.broker().console().port();
+        String console = "127.0.0.1:" + Broker.of(splashdam).console().port();
         String ofBroker = get(console, "/metrics").body();
         Path input = Files.writeString(temp.resolve("input"), "a\nb\nnone\na\n");
         StreamsBuilder builder = new StreamsBuilder();
@@ -135,7 +138,7 @@ class PipelineMonitoringIT {
                 ConnectRunner connectors = new ConnectRunner("copy", cluster)) {
             String at = server.toString();
             assertThat(get(at, "/ready").statusCode()).isEqualTo(503);
-            connectors.showOn(server.site());
+            connectors.unwrap(ConnectorSites.class).showOn(server.unwrap(Site.class));
             ConnectSettings settings = ConnectSettings.parse(Map.of("errors.retry.delay.max.ms", "50"));
             connectors.sink("table", List.of("rows"), context -> new FailingSink(), settings);
 

@@ -50,7 +50,7 @@ class SameResultsIT {
     private static final Splashdam splashdam = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "200"));
     private static final String bootstrap = splashdam.listen(0);
 
-    private final List<Pipeline> pipelines = new ArrayList<>();
+    private final List<PipelineInstance> pipelines = new ArrayList<>();
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
 
     @TempDir
@@ -83,7 +83,7 @@ class SameResultsIT {
     @AfterEach
     void closePipelines() {
         pipelines.forEach(each -> each.apps().forEach(app -> app.close(Duration.ZERO)));
-        pipelines.forEach(Pipeline::close);
+        pipelines.forEach(PipelineInstance::close);
     }
 
     @AfterAll
@@ -108,9 +108,11 @@ class SameResultsIT {
         Map<String, Long> expected = new HashMap<>();
         ORDERS.forEach(order -> expected.merge(order.product() + "@" + order.timeMs() / 60_000, 1L, Long::sum));
         for (int i = 0; i < instances; i++) {
-            LogClient log = instances == 1 ? Embedded.on(splashdam) : KafkaCluster.at(bootstrap, Map.of());
-            pipelines.add(
-                    new Pipeline(parts(time.name() + instances, time, temp.resolve("state-" + i)), log, Map.of()));
+            LogClient log = instances == 1
+                    ? Embedded.on(splashdam).unwrap(LogClient.class)
+                    : KafkaCluster.at(bootstrap, Map.of());
+            pipelines.add(new PipelineInstance(
+                    parts(time.name() + instances, time, temp.resolve("state-" + i)), log, Map.of()));
         }
 
         runToTheEnd();
@@ -157,13 +159,13 @@ class SameResultsIT {
 
     /** Holds the instances until each of them has tasks of both applications. */
     private void runToTheEnd() throws InterruptedException {
-        pipelines.forEach(Pipeline::startHeld);
+        pipelines.forEach(PipelineInstance::startHeld);
         await().pollInterval(Duration.ofMillis(10))
                 .atMost(TIMEOUT)
                 .until(() -> pipelines.stream()
                         .allMatch(each -> each.isOpen() && each.apps().stream().allMatch(SameResultsIT::hasTasks)));
-        pipelines.forEach(Pipeline::release);
-        for (Pipeline pipeline : pipelines) {
+        pipelines.forEach(PipelineInstance::release);
+        for (PipelineInstance pipeline : pipelines) {
             assertThat(pipeline.awaitExhausted(TIMEOUT)).isTrue();
         }
     }

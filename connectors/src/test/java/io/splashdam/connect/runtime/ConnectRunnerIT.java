@@ -85,8 +85,9 @@ class ConnectRunnerIT {
     @ParameterizedTest
     @ValueSource(strings = {"embedded", "kafka"})
     void linesComeOutAsTheyWentInOverRestarts(String log) throws IOException {
-        LogClient logClient =
-                log.equals("embedded") ? Embedded.on(splashdam) : KafkaCluster.at(splashdam.listen(0), Map.of());
+        LogClient logClient = log.equals("embedded")
+                ? Embedded.on(splashdam).unwrap(LogClient.class)
+                : KafkaCluster.at(splashdam.listen(0), Map.of());
         Path output = temp.resolve("output");
         List<String> expected = new ArrayList<>();
         logClient.createTopicIfAbsent("lines", 2, Map.of());
@@ -209,7 +210,7 @@ class ConnectRunnerIT {
 
     @Test
     void pausedConnectorContinuesWhereItStopped() throws IOException {
-        LogClient logClient = Embedded.on(splashdam);
+        LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         append("one\n");
         try (ConnectRunner runner = new ConnectRunner("app", logClient)) {
             runner.source("in", "lines", FileTail.of(input), settings());
@@ -256,7 +257,7 @@ class ConnectRunnerIT {
     @Test
     void badLineStopsTheConnectorUntilItIsFixed() throws IOException {
         Files.writeString(input, "{\"a\":1}\n{\"a\":\n");
-        LogClient logClient = Embedded.on(splashdam);
+        LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         try (ConnectRunner runner = new ConnectRunner("app", logClient)) {
             runner.source("in", "rows", FileTail.of(input).as(new JsonLines(null)), settings());
             awaitState(runner, "in", ConnectorState.FAILED);
@@ -273,7 +274,7 @@ class ConnectRunnerIT {
     @Test
     void badLinesBecomeDeadLetters() throws IOException {
         append("{\"a\":1}\nno\n{\"a\":2}\n");
-        LogClient logClient = Embedded.on(splashdam);
+        LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         try (ConnectRunner runner = new ConnectRunner("app", logClient)) {
             runner.source(
                     "in",
@@ -290,7 +291,7 @@ class ConnectRunnerIT {
     @Test
     void recordsRejectedByTheTargetBecomeDeadLetters() throws IOException {
         append("one\n");
-        LogClient logClient = Embedded.on(splashdam);
+        LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         Path output = temp.resolve("output");
         SourceConnector twoLines = committed -> new io.splashdam.connect.Source() {
             private boolean isOver = !committed.isEmpty();
@@ -336,7 +337,7 @@ class ConnectRunnerIT {
     @Test
     void secondInstanceFencesTheFirst() throws IOException {
         append("one\n");
-        LogClient logClient = Embedded.on(splashdam);
+        LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         try (ConnectRunner first = new ConnectRunner("app", logClient);
                 ConnectRunner second = new ConnectRunner("app", logClient)) {
             first.source("in", "lines", FileTail.of(input), settings());

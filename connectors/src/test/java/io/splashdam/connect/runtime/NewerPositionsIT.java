@@ -22,7 +22,7 @@ class NewerPositionsIT {
     private static final String[] REFUSAL = {"format version 2", "reads up to 1", "use the newer version"};
 
     private final Splashdam broker = Splashdam.inMemory();
-    private final LogClient log = Embedded.on(broker);
+    private final LogClient log = Embedded.on(broker).unwrap(LogClient.class);
     private final Map<String, Object> client = Map.of("bootstrap.servers", broker.listen(0));
 
     @AfterEach

@@ -3,6 +3,7 @@ package io.splashdam.connect.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.GroupOffsets;
@@ -45,7 +46,7 @@ class RecreatedTopicIT {
             ConnectSettings.parse(Map.of("commit.interval.ms", "10", "poll.interval.ms", "10"));
 
     private final Splashdam splashdam = Splashdam.inMemory();
-    private final LogClient embedded = Embedded.on(splashdam);
+    private final LogClient embedded = Embedded.on(splashdam).unwrap(LogClient.class);
 
     @BeforeEach
     void createTopic() {
@@ -117,7 +118,7 @@ class RecreatedTopicIT {
     void aSinkRefusesALogThatWasRestoredFromABackup(@TempDir Path temp) {
         FileSink sink = FileSink.into(temp);
         run(embedded, sink);
-        GroupOffsets offsets = splashdam.client().groupOffsets();
+        GroupOffsets offsets = Broker.of(splashdam).client().groupOffsets();
         var backup = offsets.committedWithMetadata("app-out").join();
         append("c");
         run(embedded, sink);
@@ -216,6 +217,6 @@ class RecreatedTopicIT {
         BatchBuilder builder = new BatchBuilder(1024);
         builder.begin(ByteBuffer.allocate(1024));
         builder.append(1L, null, value);
-        splashdam.client().append("in", 0, builder.build());
+        Broker.of(splashdam).client().append("in", 0, builder.build());
     }
 }

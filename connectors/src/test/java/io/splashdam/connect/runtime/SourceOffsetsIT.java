@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
@@ -20,7 +21,7 @@ class SourceOffsetsIT {
             LogClient log = KafkaCluster.at(broker.listen(0), Map.of());
             SourceOffsets.createTopic(log, "app");
             try (OutputTransaction other = write(log, "other")) {
-                await().until(() -> broker.client().highWatermark(SourceOffsets.topicOf("app"), 0) > 0);
+                await().until(() -> Broker.of(broker).client().highWatermark(SourceOffsets.topicOf("app"), 0) > 0);
                 try (OutputTransaction own = write(log, "own")) {
                     own.commit();
                 }

@@ -11,6 +11,7 @@ import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.runtime.TopicRecords;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -53,7 +54,7 @@ class TopicSourceIT {
                             .until(() -> copier.status("mirror").records() == 200);
                 }
             }
-            assertThat(TopicRecords.values(Embedded.on(here), "orders", lines.size()))
+            assertThat(TopicRecords.values(Embedded.on(here).unwrap(LogClient.class), "orders", lines.size()))
                     .isEqualTo(lines);
         }
     }

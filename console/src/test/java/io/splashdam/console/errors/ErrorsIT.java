@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.security.Acl;
@@ -338,7 +339,7 @@ class ErrorsIT {
     @Test
     void aLetterWithoutItsOriginalRequiresConsent() {
         fail("a");
-        node.client().deleteRecordsBefore("orders", 1, 1).join();
+        Broker.of(node).client().deleteRecordsBefore("orders", 1, 1).join();
         Map<String, Object> selection = select(api, 1);
 
         assertThat(api.post(REPLAY, selection).json().get("unverified").asInt()).isOne();
@@ -397,7 +398,7 @@ class ErrorsIT {
                 "*",
                 AclOperation.DESCRIBE,
                 true);
-        node.broker().securityChanges().createAcls(List.of(onlyDescribe)).join();
+        Broker.of(node).securityChanges().createAcls(List.of(onlyDescribe)).join();
         Records.allow(node, AclOperation.READ, "shop-charge-store-replay");
         Records.allow(node, AclOperation.WRITE, "shop-charge-store-replay");
 
@@ -426,14 +427,14 @@ class ErrorsIT {
     void theLedgerForgetsTopicsThatTheNodeDoesNotKnowUntilItLearnsOfANewOne() {
         fail("a");
         api.post("errors/dead/dismiss", select(api, 1)).json();
-        UUID dead = node.broker().image().topic("dead").id();
+        UUID dead = Broker.of(node).image().topic("dead").id();
         var letter = new Position(0, 0);
-        var ledger = new Ledger(node.broker(), new Readers(node.broker()));
+        var ledger = new Ledger(Broker.of(node), new Readers(Broker.of(node)));
         ledger.catchUp();
         ledger.forgetUnknownTopics();
         assertThat(ledger.isHandled(dead, letter)).isTrue();
 
-        node.broker().topics().delete("dead").join();
+        Broker.of(node).topics().delete("dead").join();
         ledger.forgetUnknownTopics();
         ledger.catchUp();
         assertThat(ledger.isHandled(dead, letter)).isFalse();

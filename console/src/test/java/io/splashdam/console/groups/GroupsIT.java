@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.console.Api;
@@ -67,11 +68,20 @@ class GroupsIT {
     }
 
     private void commit(String group, long offset) {
-        splashdam.client().groupOffsets().commit(group, Map.of(ORDERS, offset)).join();
+        Broker.of(splashdam)
+                .client()
+                .groupOffsets()
+                .commit(group, Map.of(ORDERS, offset))
+                .join();
     }
 
     private long committed(String group) {
-        return splashdam.client().groupOffsets().committed(group).join().get(ORDERS);
+        return Broker.of(splashdam)
+                .client()
+                .groupOffsets()
+                .committed(group)
+                .join()
+                .get(ORDERS);
     }
 
     @Test
@@ -159,7 +169,7 @@ class GroupsIT {
     @Test
     void showsTheOffsetsThatWereDeletedBeforeTheyWereRead() {
         commit("late", 0);
-        splashdam.client().deleteRecordsBefore("orders", 0, 3).join();
+        Broker.of(splashdam).client().deleteRecordsBefore("orders", 0, 3).join();
         assertThat(api.get("groups").json().findValuesAsText("deleted")).containsExactly("0", "3");
     }
 
@@ -169,7 +179,7 @@ class GroupsIT {
                 .mapToObj(i -> new org.apache.kafka.common.TopicPartition(i < 99 ? "orders" : "other", i % 2))
                 .toList();
         ByteBuffer assignment = ConsumerProtocol.serializeAssignment(new ConsumerPartitionAssignor.Assignment(claimed));
-        assertThat(Members.partitions(splashdam.broker().image(), assignment, new HashSet<>()))
+        assertThat(Members.partitions(Broker.of(splashdam).image(), assignment, new HashSet<>()))
                 .containsExactly("orders-0");
     }
 

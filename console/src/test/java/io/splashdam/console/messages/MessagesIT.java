@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.AclOperation;
@@ -85,11 +86,11 @@ class MessagesIT {
             batch.begin(ByteBuffer.allocate(64 << 10));
             for (int each = id; each < id + 1_000; each++) {
                 batch.append(
-                        node.broker().clock().millis(),
+                        Broker.of(node).clock().millis(),
                         ("o-" + each).getBytes(UTF_8),
                         ("{\"id\":" + each + "}").getBytes(UTF_8));
             }
-            node.client().append("orders", id % 3, batch.build());
+            Broker.of(node).client().append("orders", id % 3, batch.build());
         }
     }
 
@@ -120,8 +121,8 @@ class MessagesIT {
         // Two rows: a=x and b=y.
         var batch = new BatchBuilder();
         batch.begin(ByteBuffer.allocate(128));
-        batch.append(node.broker().clock().millis(), null, "splashdam-rows\1\2\2a\2x\0\2\2b\2y\0".getBytes(UTF_8));
-        node.client().append("orders", 0, batch.build());
+        batch.append(Broker.of(node).clock().millis(), null, "splashdam-rows\1\2\2a\2x\0\2\2b\2y\0".getBytes(UTF_8));
+        Broker.of(node).client().append("orders", 0, batch.build());
         try (Browser browser = Browser.open(api.console(), "topics/orders")) {
             search(browser, "key = b and value = y").see("1 match").run("await page.click('tbody a')");
             browser.see("1970-01-01T00:00:00.002Z", "aside");
@@ -136,7 +137,7 @@ class MessagesIT {
         var batch = new BatchBuilder();
         batch.begin(ByteBuffer.allocate(128));
         batch.append(0, null, "splashdam-rows\1\2\2a\2x\0\2\2b\2y\0".getBytes(UTF_8));
-        node.client().append("app-repartition", 0, batch.build());
+        Broker.of(node).client().append("app-repartition", 0, batch.build());
 
         assertThat(List.of("{\"fromMs\":2}", "{\"fromMs\":3}", "{\"toMs\":0}"))
                 .map(range -> api.post(SEARCH.replace("orders", "app-repartition"), range)
@@ -193,7 +194,7 @@ class MessagesIT {
 
     @Test
     void badInputIsRefusedAndChangesNothing() {
-        String id = node.broker().image().topic("orders").id().toString();
+        String id = Broker.of(node).image().topic("orders").id().toString();
         Stream.of(
                         "'where':'('",
                         "'limit':101",
@@ -217,7 +218,8 @@ class MessagesIT {
                         "'value':{'text':'" + "x".repeat(2_000) + "'}")
                 .forEach(field ->
                         api.post(PRODUCE, "{" + field.replace('\'', '"') + "}").error(400));
-        node.client()
+        Broker.of(node)
+                .client()
                 .groupOffsets()
                 .commit("g", Map.of(new TopicPartition("orders", 0), 0L))
                 .join();
@@ -227,7 +229,8 @@ class MessagesIT {
         api.get("topics/orders/message?offset=0").error(404);
         api.post("topics/missing/search", "{}").error(404);
 
-        assertThat(IntStream.range(0, 3)).allMatch(partition -> node.client().highWatermark("orders", partition) == 0);
+        assertThat(IntStream.range(0, 3))
+                .allMatch(partition -> Broker.of(node).client().highWatermark("orders", partition) == 0);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.splashdam.console.messages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.security.Acl;
@@ -34,8 +35,8 @@ public final class Records {
                 .map(each -> each.split("=", 2))
                 .map(each -> new RecordHeader(each[0], each[1].getBytes(UTF_8)))
                 .toList();
-        var record = new NewRecord(node.broker().clock().millis(), key.getBytes(UTF_8), value.getBytes(UTF_8), all);
-        return node.client().append(topic, partition, record.toBatch());
+        var record = new NewRecord(Broker.of(node).clock().millis(), key.getBytes(UTF_8), value.getBytes(UTF_8), all);
+        return Broker.of(node).client().append(topic, partition, record.toBatch());
     }
 
     /** Returns the committed records as {@code key=value[header names]}, without the code of the console. */
@@ -43,7 +44,7 @@ public final class Records {
         List<String> all = new ArrayList<>();
         var batch = new BatchView();
         try (LocalReader reader =
-                node.client().reader(topic, partition, node.client().beginningOffset(topic, partition))) {
+                Broker.of(node).client().reader(topic, partition, node.client().beginningOffset(topic, partition))) {
             while (!reader.isAtEnd()) {
                 ByteBuffer batches = reader.poll(1 << 20, 0);
                 for (int at = 0; batch.wrap(batches, at).isComplete(); at += batch.sizeBytes()) {
@@ -63,7 +64,7 @@ public final class Records {
 
     /** Adds an ACL. The first one of a topic denies all other operations. */
     public static void allow(Splashdam node, AclOperation operation, String topic) {
-        node.broker()
+        Broker.of(node)
                 .securityChanges()
                 .createAcls(List.of(new Acl(ResourceType.TOPIC, topic, false, Caller.ANONYMOUS, "*", operation, true)))
                 .join();

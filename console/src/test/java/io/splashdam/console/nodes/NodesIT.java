@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -79,7 +80,7 @@ class NodesIT {
         ann.get("nodes").error(403);
         Stream.of("plan", "start", "cancel", "remove-throttles")
                 .forEach(action -> ann.post("reassignment/" + action, "{}").error(403));
-        SecurityFixtures.addAcls(cluster.node(1).broker(), "ALLOW ann ALTER CLUSTER");
+        SecurityFixtures.addAcls(Broker.of(cluster.node(1)), "ALLOW ann ALTER CLUSTER");
         assertThat(ann.post(START, move(1, 2)).error(403)).contains("ALTER_CONFIGS");
         Api root = cluster.api(1, "root");
         root.post(START, move(1, 2, 2)).error(400);
@@ -112,7 +113,7 @@ class NodesIT {
     @Test
     void everyNodeShowsTheWholeClusterAndAbortsTheTransactionOfAnother() throws Exception {
         create("orders", 2);
-        LocalClient client = cluster.node(1).client();
+        LocalClient client = Broker.of(cluster.node(1)).client();
         client.groupOffsets()
                 .commit("billing", Map.of(new TopicPartition("orders", 0), 0L))
                 .join();
@@ -181,7 +182,7 @@ class NodesIT {
 
         Api ann = cluster.api(1, "ann");
         ann.post("topics/input/search", "{}").error(403);
-        SecurityFixtures.addAcls(cluster.node(1).broker(), "ALLOW ann READ TOPIC input", "ALLOW ann READ TOPIC dead");
+        SecurityFixtures.addAcls(Broker.of(cluster.node(1)), "ALLOW ann READ TOPIC input", "ALLOW ann READ TOPIC dead");
         ann.post("errors/dead/replay", selection).error(403);
         assertAudited(root, "errors/dead/replay", selection, "dead_letters.replayed topic=dead to=input count=1");
         assertAudited(root, "errors/dead/dismiss", selection, "dead_letters.dismissed topic=dead count=1");
@@ -197,7 +198,11 @@ class NodesIT {
     private static void create(String name, int node) {
         var topic =
                 new Topics.NewTopic(name, -1, -1, Map.of(), List.of(new Topics.PartitionReplicas(0, List.of(node))));
-        assertThat(cluster.node(1).broker().topics().create(topic, false).join().message())
+        assertThat(Broker.of(cluster.node(1))
+                        .topics()
+                        .create(topic, false)
+                        .join()
+                        .message())
                 .isEmpty();
         awaitOnAllNodes(image -> assertThat(image.topic(name)).isNotNull());
     }
@@ -218,6 +223,6 @@ class NodesIT {
     private static void awaitOnAllNodes(Consumer<ClusterImage> assertion) {
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> cluster.nodes()
-                        .forEach(node -> assertion.accept(node.broker().image())));
+                        .forEach(node -> assertion.accept(Broker.of(node).image())));
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.console.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.console.Api;
 import io.splashdam.schemas.client.RegistryClient;
@@ -21,7 +22,7 @@ class SchemasOfAnotherNodeIT {
         try (SecuredCluster cluster = SecuredCluster.start(directory);
                 var producer = cluster.producer(Map.of())) {
             Splashdam first = cluster.node(1);
-            String token = first.broker().schemaRegistry().token();
+            String token = Broker.of(first).schemaRegistry().token();
             new RegistryClient(
                             Map.of(RegistryClient.URL, first.schemaRegistryUrl(), "bearer.auth.token", token),
                             away -> true)

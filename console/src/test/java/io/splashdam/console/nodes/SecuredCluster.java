@@ -3,6 +3,7 @@ package io.splashdam.console.nodes;
 import static io.splashdam.broker.access.SecurityFixtures.PASSWORD;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
@@ -51,10 +52,9 @@ record SecuredCluster(List<Splashdam> nodes) implements AutoCloseable {
             starts.add(CompletableFuture.supplyAsync(node::open, task -> new Thread(task).start()));
         }
         List<Splashdam> nodes = starts.stream().map(CompletableFuture::join).toList();
-        List.of("root", "ann")
-                .forEach(user -> SecurityFixtures.addUser(nodes.get(0).broker(), user));
+        List.of("root", "ann").forEach(user -> SecurityFixtures.addUser(Broker.of(nodes.get(0)), user));
         nodes.forEach(node ->
-                await().until(() -> node.broker().image().security().users().containsKey("ann")));
+                await().until(() -> Broker.of(node).image().security().users().containsKey("ann")));
         return new SecuredCluster(nodes);
     }
 
@@ -72,13 +72,13 @@ record SecuredCluster(List<Splashdam> nodes) implements AutoCloseable {
     }
 
     Api api(int id, String user) {
-        return new Api(URI.create(node(id).broker().console().url())).as(user, PASSWORD);
+        return new Api(URI.create(Broker.of(node(id)).console().url())).as(user, PASSWORD);
     }
 
     Browser browser(int id, String screen) {
         return Browser.open(
                 URI.create("http://root:" + PASSWORD + "@127.0.0.1:"
-                        + node(id).broker().console().port() + "/"),
+                        + Broker.of(node(id)).console().port() + "/"),
                 screen);
     }
 

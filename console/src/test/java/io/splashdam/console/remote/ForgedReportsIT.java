@@ -2,6 +2,7 @@ package io.splashdam.console.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.access.SecurityFixtures;
@@ -30,8 +31,8 @@ class ForgedReportsIT {
 
     @BeforeEach
     void addUsers() {
-        List.of("root", "eve").forEach(user -> SecurityFixtures.addUser(node.broker(), user));
-        SecurityFixtures.addAcls(node.broker(), "ALLOW eve READ GROUP eve*", "ALLOW eve READ GROUP shop");
+        List.of("root", "eve").forEach(user -> SecurityFixtures.addUser(Broker.of(node), user));
+        SecurityFixtures.addAcls(Broker.of(node), "ALLOW eve READ GROUP eve*", "ALLOW eve READ GROUP shop");
         node.client().createTopic("payments", 1, Map.of());
         Records.append(node, "payments", 0, "k", "v");
     }
@@ -62,7 +63,7 @@ class ForgedReportsIT {
     void theEdgesOfTopologiesCountInTheBudget() {
         List<String> topics = IntStream.range(0, 198).mapToObj(String::valueOf).toList();
         var sink = new Node("out", Kind.SINK, 0, List.of("in"), topics.subList(99, 198), List.of(), "", "", "");
-        long budgetMb = node.broker().budgets().reports().limit() >> 20;
+        long budgetMb = Broker.of(node).budgets().reports().limit() >> 20;
         for (int i = 0; i < 2 * budgetMb; i++) {
             push("eve", List.of(instance("eve" + i, "", source(topics.subList(0, 99)), sink)), List.of());
         }
@@ -112,10 +113,10 @@ class ForgedReportsIT {
                 .setKey(PushedReports.TAG)
                 .getValueBuilder()
                 .setStringValue(new PushedReports(instances, connectors).encode());
-        var permissions = node.broker()
+        var permissions = Broker.of(node)
                 .authorizer()
                 .permissionsOf(new Caller("User:" + user, InetAddress.getLoopbackAddress(), ""));
-        assertThat(node.broker()
+        assertThat(Broker.of(node)
                         .remoteReports()
                         .push(new Object(), "", ByteBuffer.wrap(data.build().toByteArray()), permissions)
                         .isNone())

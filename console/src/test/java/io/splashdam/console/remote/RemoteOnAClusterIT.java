@@ -3,6 +3,7 @@ package io.splashdam.console.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.console.Api;
 import java.io.IOException;
@@ -60,7 +61,7 @@ class RemoteOnAClusterIT {
 
     private void awaitTopologies(int id) {
         Api api = new Api(URI.create(
-                "http://127.0.0.1:" + nodes.get(id).broker().console().port()));
+                "http://127.0.0.1:" + Broker.of(nodes.get(id)).console().port()));
         for (String application : List.of("apache", "own")) {
             await().atMost(Duration.ofSeconds(90))
                     .untilAsserted(() ->

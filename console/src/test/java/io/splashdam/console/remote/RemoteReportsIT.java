@@ -3,6 +3,7 @@ package io.splashdam.console.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.InstanceReport.Input;
@@ -46,7 +47,7 @@ class RemoteReportsIT {
             "group.streams.heartbeat.interval.ms",
             "200"));
     private final String bootstrap = splashdam.listen(0);
-    private final Site site = splashdam.broker().site();
+    private final Site site = Broker.of(splashdam).site();
     private final KafkaCluster cluster = KafkaCluster.at(bootstrap, Map.of());
 
     private final List<AutoCloseable> running = new ArrayList<>();
@@ -92,7 +93,7 @@ class RemoteReportsIT {
     @Test
     void aBrowserShowsTheirTopologies() {
         URI console =
-                URI.create("http://127.0.0.1:" + splashdam.broker().console().port() + "/");
+                URI.create("http://127.0.0.1:" + Broker.of(splashdam).console().port() + "/");
         try (Browser browser = Browser.open(console, "streams/apache")) {
             browser.see("lines", ".map")
                     .see("split", ".map")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.record.RecordHeader;
@@ -57,7 +58,7 @@ class SchemasIT {
         Map<String, String> settings = new HashMap<>(more);
         settings.put("schemas.listener", "127.0.0.1:0");
         start(settings);
-        String token = node.broker().schemaRegistry().token();
+        String token = Broker.of(node).schemaRegistry().token();
         registry = new RegistryClient(
                 Map.of(RegistryClient.URL, node.schemaRegistryUrl(), "bearer.auth.token", token), away -> true);
     }
@@ -83,8 +84,9 @@ class SchemasIT {
                 .map(each -> each.split("=", 2))
                 .map(each -> new RecordHeader(each[0], each[1].getBytes(UTF_8)))
                 .toList();
-        node.client()
-                .append(topic, partition, new NewRecord(node.broker().clock().millis(), key, value, all).toBatch());
+        Broker.of(node)
+                .client()
+                .append(topic, partition, new NewRecord(Broker.of(node).clock().millis(), key, value, all).toBatch());
     }
 
     private static byte[] join(byte[] first, String hex) {
@@ -243,7 +245,7 @@ class SchemasIT {
     @Test
     void anotherRegistryGetsItsLoginWhichStaysSecret() {
         startWithRegistry(SecurityFixtures.brokerSettings());
-        SecurityFixtures.addUser(node.broker(), "root");
+        SecurityFixtures.addUser(Broker.of(node), "root");
         byte[] riga = order("orders-value", SchemaType.AVRO, RIGA);
         start(Map.of(
                 "console.schema.registry.url",
@@ -253,14 +255,14 @@ class SchemasIT {
         append("orders", 0, null, riga);
 
         assertThat(texts("orders", "250", "value")).containsExactly(RIGA);
-        assertThat(node.broker().config().describe().toString()).doesNotContain("root:");
+        assertThat(Broker.of(node).config().describe().toString()).doesNotContain("root:");
     }
 
     @Test
     void aUserSeesOnlyTheSubjectsThatTheRegistryWouldShow() {
         startWithRegistry(SecurityFixtures.brokerSettings());
-        SecurityFixtures.addUser(node.broker(), "alice");
-        SecurityFixtures.addAcls(node.broker(), "ALLOW alice READ TOPIC orders");
+        SecurityFixtures.addUser(Broker.of(node), "alice");
+        SecurityFixtures.addAcls(Broker.of(node), "ALLOW alice READ TOPIC orders");
         api = api.as("alice", SecurityFixtures.PASSWORD);
         append("orders", 0, null, order("secret-value", SchemaType.AVRO, RIGA));
         register("orders-key", SchemaType.AVRO, "\"string\"");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.log.directory.LogCorrupter;
@@ -57,8 +58,8 @@ class SearchTest {
     }
 
     private Search slice(Query query) {
-        TopicImage topic = node.broker().image().topic("t");
-        return new Search(topic, new TopicReader(node.broker(), topic, bytes -> {}), query);
+        TopicImage topic = Broker.of(node).image().topic("t");
+        return new Search(topic, new TopicReader(Broker.of(node), topic, bytes -> {}), query);
     }
 
     /** Runs slices of a single window, which is the worst case for the cursor. */
@@ -94,7 +95,7 @@ class SearchTest {
         for (int i = 0; i < count; i++) {
             batch.append(timestampMs, null, value.getBytes(UTF_8));
         }
-        node.client().append("t", partition, batch.build());
+        Broker.of(node).client().append("t", partition, batch.build());
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -119,7 +120,7 @@ class SearchTest {
                     expected.add(0, new Search.Match(partition, ends[partition]));
                 }
             }
-            node.client().append("t", partition, batch.build());
+            Broker.of(node).client().append("t", partition, batch.build());
         }
         expected.sort(Comparator.comparing(Search.Match::partition));
 
@@ -168,7 +169,7 @@ class SearchTest {
         search(
                 query("x"),
                 0,
-                () -> node.client().deleteRecordsBefore("t", 0, 300).join());
+                () -> Broker.of(node).client().deleteRecordsBefore("t", 0, 300).join());
 
         assertThat(sum(Progress::matches)).isEqualTo(700);
         assertThat(gaps()).containsExactly(new Gap(0, 0, 300, Gap.DELETED));

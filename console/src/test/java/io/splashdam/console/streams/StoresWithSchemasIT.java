@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.StringValue;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.console.Api;
 import io.splashdam.schemas.serde.SchemaSerdes;
@@ -90,7 +91,7 @@ class StoresWithSchemasIT {
             keys.addAll(page("large?next=" + first.get("next").asText()).findValuesAsText("key"));
             assertThat(keys).containsExactly("a", "b", "c", "d", "e");
 
-            node.broker().schemaRegistry().close();
+            Broker.of(node).schemaRegistry().close();
             assertThat(api.get("streams/shop/stores/unread")
                             .json()
                             .at("/rows/0/value")

@@ -3,6 +3,7 @@ package io.splashdam.console.topics;
 import static io.splashdam.broker.access.SecurityFixtures.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -83,14 +84,14 @@ class TopicsIT {
         try (Splashdam splashdam = Splashdam.inMemory(SecurityFixtures.brokerSettings())) {
             List.of("orders", "secret").forEach(name -> splashdam.client().createTopic(name, 1, Map.of()));
             for (String group : List.of("own", "other")) {
-                splashdam
+                Broker.of(splashdam)
                         .client()
                         .groupOffsets()
                         .commit(group, Map.of(new TopicPartition("orders", 0), 0L))
                         .join();
             }
-            SecurityFixtures.addUser(splashdam.broker(), "ann");
-            SecurityFixtures.addAcls(splashdam.broker(), "ALLOW ann READ TOPIC orders", "ALLOW ann READ GROUP own");
+            SecurityFixtures.addUser(Broker.of(splashdam), "ann");
+            SecurityFixtures.addAcls(Broker.of(splashdam), "ALLOW ann READ TOPIC orders", "ALLOW ann READ GROUP own");
             Api ann = new Api(splashdam.console(0)).as("ann", PASSWORD);
             Map<String, String> edit = Map.of("name", "retention.ms", "value", "-1");
 
@@ -104,7 +105,7 @@ class TopicsIT {
             ann.post("topics", Map.of("name", "new")).error(403);
 
             SecurityFixtures.addAcls(
-                    splashdam.broker(), "ALLOW ann ALTER_CONFIGS TOPIC orders", "ALLOW ann CREATE TOPIC new");
+                    Broker.of(splashdam), "ALLOW ann ALTER_CONFIGS TOPIC orders", "ALLOW ann CREATE TOPIC new");
             ann.post(SETTINGS, edit).json();
             ann.post("topics", Map.of("name", "new")).json();
         }
@@ -115,6 +116,6 @@ class TopicsIT {
     }
 
     private static Map<String, String> settingsOf(Splashdam splashdam) {
-        return splashdam.client().cluster().topic("orders").configs();
+        return Broker.of(splashdam).client().cluster().topic("orders").configs();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -31,9 +32,9 @@ class TransactionsIT {
 
     @BeforeEach
     void connect() {
-        List.of("root", "ann").forEach(user -> SecurityFixtures.addUser(splashdam.broker(), user));
+        List.of("root", "ann").forEach(user -> SecurityFixtures.addUser(Broker.of(splashdam), user));
         splashdam.client().createTopic("orders", 1, Map.of());
-        splashdam
+        Broker.of(splashdam)
                 .client()
                 .groupOffsets()
                 .commit("billing", Map.of(new TopicPartition("orders", 0), 0L))
@@ -71,11 +72,11 @@ class TransactionsIT {
         Api ann = root.as("ann", PASSWORD);
         assertThat(root.get("transactions").body()).contains("orders", "billing", "\"heldOffsets\":1,");
         assertThat(ann.get("transactions").body()).doesNotContain("import");
-        SecurityFixtures.addAcls(splashdam.broker(), "ALLOW ann DESCRIBE TRANSACTIONAL_ID import");
+        SecurityFixtures.addAcls(Broker.of(splashdam), "ALLOW ann DESCRIBE TRANSACTIONAL_ID import");
         assertThat(ann.get("transactions").body()).contains("import").doesNotContain("orders", "billing");
         ann.post(ABORT, seen).error(403);
 
-        SecurityFixtures.addAcls(splashdam.broker(), "ALLOW ann WRITE TRANSACTIONAL_ID import");
+        SecurityFixtures.addAcls(Broker.of(splashdam), "ALLOW ann WRITE TRANSACTIONAL_ID import");
         ann.post(ABORT, seen).json();
 
         await().until(() -> splashdam.client().endOffset("orders", 0) == 2);
@@ -85,8 +86,7 @@ class TransactionsIT {
     private AbortRequest begin() throws Exception {
         producer.beginTransaction();
         producer.send(new ProducerRecord<>("orders", "a")).get();
-        Transaction open = splashdam
-                .broker()
+        Transaction open = Broker.of(splashdam)
                 .transactions()
                 .describe("import")
                 .toCompletableFuture()

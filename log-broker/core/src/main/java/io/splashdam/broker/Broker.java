@@ -150,6 +150,11 @@ public final class Broker implements AutoCloseable {
         schemaRegistry = startup.openSchemaRegistry(this);
     }
 
+    /** Returns the broker behind the public API. */
+    public static Broker of(Splashdam splashdam) {
+        return splashdam.broker();
+    }
+
     /**
      * Starts a broker whose data is on {@code disk}. Reads the metadata, recovers the logs, and returns when all
      * partitions can be read and written. If the settings describe a cluster, it first waits for the controllers.

@@ -4,7 +4,7 @@ import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.broker.config.SecurityDirectory;
 import io.splashdam.broker.console.ConsoleFactory;
-import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.TopicAdmin;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.peer.ControlPlane;
@@ -138,10 +138,8 @@ public final class Splashdam implements AutoCloseable {
         return new Splashdam(broker, directory, listeners);
     }
 
-    /**
-     * Returns the in-process client, which creates topics, appends records and reads them without a network connection.
-     */
-    public LocalClient client() {
+    /** Returns the in-process client, which manages topics without a network connection. */
+    public TopicAdmin client() {
         return broker.client();
     }
 
@@ -201,8 +199,7 @@ public final class Splashdam implements AutoCloseable {
         return url;
     }
 
-    /** Returns the broker itself, which gives access to its partitions, coordinators, metrics and status. */
-    public Broker broker() {
+    Broker broker() {
         return broker;
     }
 

@@ -21,7 +21,7 @@ class FullRingIT {
     @Test
     void aDeletionOfRecordsWaitsForAFreeSlot() throws Exception {
         try (Splashdam splashdam = Splashdam.open(directory, Map.of("ring.slots", "4"))) {
-            LocalClient client = splashdam.client();
+            LocalClient client = Broker.of(splashdam).client();
             client.createTopic("t", 1, Map.of());
             client.append("t", 0, SplashdamIT.batch("a", "b"));
             CompletableFuture<Long> deletion;

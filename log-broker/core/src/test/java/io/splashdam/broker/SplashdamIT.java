@@ -60,7 +60,7 @@ class SplashdamIT {
     @Test
     void onlyTheWantedGroupsAreCollected() {
         try (Splashdam splashdam = Splashdam.inMemory()) {
-            LocalClient client = splashdam.client();
+            LocalClient client = Broker.of(splashdam).client();
             client.createTopic("orders", 1, Map.of());
             for (String group : List.of("billing", "run-1")) {
                 client.groupOffsets()
@@ -75,15 +75,15 @@ class SplashdamIT {
     @Test
     void acknowledgedRecordsSurviveARestart() {
         try (Splashdam splashdam = Splashdam.open(directory)) {
-            LocalClient client = splashdam.client();
+            LocalClient client = Broker.of(splashdam).client();
             client.createTopic("t", 2, Map.of());
             assertThat(client.append("t", 1, batch("a", "b"))).isZero();
             assertThat(client.append("t", 1, batch("c"))).isEqualTo(2);
         }
         try (Splashdam splashdam = Splashdam.open(directory)) {
-            assertThat(readAll(splashdam.client(), "t", 1)).containsExactly("a", "b", "c");
-            assertThat(splashdam.client().append("t", 1, batch("d"))).isEqualTo(3);
-            assertThat(splashdam.client().cluster().startCount()).isEqualTo(2);
+            assertThat(readAll(Broker.of(splashdam).client(), "t", 1)).containsExactly("a", "b", "c");
+            assertThat(Broker.of(splashdam).client().append("t", 1, batch("d"))).isEqualTo(3);
+            assertThat(Broker.of(splashdam).client().cluster().startCount()).isEqualTo(2);
         }
     }
 
@@ -91,15 +91,15 @@ class SplashdamIT {
     void aLogInMemoryCanBeWrittenAndRead() {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             splashdam.client().createTopic("t", 1, Map.of());
-            splashdam.client().append("t", 0, batch("x"));
-            assertThat(readAll(splashdam.client(), "t", 0)).containsExactly("x");
+            Broker.of(splashdam).client().append("t", 0, batch("x"));
+            assertThat(readAll(Broker.of(splashdam).client(), "t", 0)).containsExactly("x");
         }
     }
 
     @Test
     void appendAllReturnsTheOffsetOfEachBatch() {
         try (Splashdam splashdam = Splashdam.open(directory)) {
-            LocalClient client = splashdam.client();
+            LocalClient client = Broker.of(splashdam).client();
             client.createTopic("t", 2, Map.of());
             client.append("t", 0, batch("first"));
             long[] offsets = client.appendAll(
@@ -115,18 +115,32 @@ class SplashdamIT {
         TopicPartition partition = new TopicPartition("t", 0);
         try (Splashdam splashdam = Splashdam.open(directory)) {
             splashdam.client().createTopic("t", 1, Map.of());
-            splashdam.client().groupOffsets().commit("g", Map.of(partition, 7L)).join();
-            assertThat(splashdam.client().groupOffsets().committed("g").join()).containsEntry(partition, 7L);
+            Broker.of(splashdam)
+                    .client()
+                    .groupOffsets()
+                    .commit("g", Map.of(partition, 7L))
+                    .join();
+            assertThat(Broker.of(splashdam)
+                            .client()
+                            .groupOffsets()
+                            .committed("g")
+                            .join())
+                    .containsEntry(partition, 7L);
         }
         try (Splashdam splashdam = Splashdam.open(directory)) {
-            assertThat(splashdam.client().groupOffsets().committed("g").join()).containsEntry(partition, 7L);
+            assertThat(Broker.of(splashdam)
+                            .client()
+                            .groupOffsets()
+                            .committed("g")
+                            .join())
+                    .containsEntry(partition, 7L);
         }
     }
 
     @Test
     void anAppendWakesUpAWaitingReader() throws Exception {
         try (Splashdam splashdam = Splashdam.open(directory)) {
-            LocalClient client = splashdam.client();
+            LocalClient client = Broker.of(splashdam).client();
             client.createTopic("t", 1, Map.of());
             CompletableFuture<Integer> read = CompletableFuture.supplyAsync(
                     () -> client.reader("t", 0, 0).poll(1 << 16, 20_000).remaining());
@@ -138,7 +152,7 @@ class SplashdamIT {
     @Test
     void concurrentAppendsAreNeitherLostNorDuplicated() {
         try (Splashdam splashdam = Splashdam.open(directory)) {
-            LocalClient client = splashdam.client();
+            LocalClient client = Broker.of(splashdam).client();
             client.createTopic("t", 1, Map.of());
             List<CompletableFuture<Void>> threads = new ArrayList<>();
             for (int thread = 0; thread < 4; thread++) {
@@ -158,7 +172,7 @@ class SplashdamIT {
     void minInsyncReplicasIsCappedAtTheNumberOfReplicas() {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             splashdam.client().createTopic("t", 1, Map.of("min.insync.replicas", "2"));
-            assertThat(splashdam.client().append("t", 0, batch("x"))).isZero();
+            assertThat(Broker.of(splashdam).client().append("t", 0, batch("x"))).isZero();
         }
     }
 
@@ -176,7 +190,7 @@ class SplashdamIT {
     @Test
     void aTopicCanBeCreatedAgainAfterItsDeletion() {
         try (Splashdam splashdam = Splashdam.open(directory)) {
-            LocalClient client = splashdam.client();
+            LocalClient client = Broker.of(splashdam).client();
             client.createTopic("t", 1, Map.of());
             client.append("t", 0, batch("old"));
             client.deleteTopic("t");
@@ -190,7 +204,7 @@ class SplashdamIT {
     @Test
     void inProcessAppendsAreValidated() {
         try (Splashdam splashdam = Splashdam.inMemory()) {
-            LocalClient client = splashdam.client();
+            LocalClient client = Broker.of(splashdam).client();
             client.createTopic("t", 1, Map.of());
             client.createTopic("compacted", 1, Map.of("cleanup.policy", "compact"));
             LocalTransactionalProducer transactions = client.transactional("id");
@@ -211,9 +225,9 @@ class SplashdamIT {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             splashdam.client().createTopic("t", 1, Map.of());
             ByteBuffer batch = batch("a", "b");
-            assertThat(splashdam.client().append("t", 0, batch)).isZero();
-            assertThat(splashdam.client().append("t", 0, batch)).isEqualTo(2);
-            assertThat(splashdam.client().append("t", 0, batch)).isEqualTo(4);
+            assertThat(Broker.of(splashdam).client().append("t", 0, batch)).isZero();
+            assertThat(Broker.of(splashdam).client().append("t", 0, batch)).isEqualTo(2);
+            assertThat(Broker.of(splashdam).client().append("t", 0, batch)).isEqualTo(4);
         }
     }
 

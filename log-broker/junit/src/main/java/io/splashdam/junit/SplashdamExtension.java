@@ -2,7 +2,7 @@ package io.splashdam.junit;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.TopicAdmin;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.log.disk.MemoryDisk;
 import java.nio.file.Path;
@@ -168,17 +168,17 @@ public final class SplashdamExtension
         return started().schemaRegistryUrl();
     }
 
-    /** Returns a client that appends and reads records without a network connection. */
-    public LocalClient client() {
+    /** Returns a client that manages topics without a network connection. */
+    public TopicAdmin client() {
         return broker().client();
     }
 
     /**
-     * Returns the running broker, for tests that need its internals.
+     * Returns the running broker.
      *
      * @throws IllegalStateException if the broker is stopped
      */
-    public Broker broker() {
+    Broker broker() {
         return started().broker();
     }
 

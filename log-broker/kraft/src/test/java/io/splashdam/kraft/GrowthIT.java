@@ -79,7 +79,7 @@ class GrowthIT {
                 var producer = producer()) {
             SecurityImage security;
             try (Splashdam single = cluster.startSingleNode()) {
-                security = SecurityFixtures.changeEverything(single.broker());
+                security = SecurityFixtures.changeEverything(Broker.of(single));
                 commitEmbedded(single, "embedded");
                 pollUntilReceived(consumer, 1);
                 producer.initTransactions();
@@ -217,8 +217,8 @@ class GrowthIT {
         single.client().createTopic(WORDS.topic(), 1, Map.of("durability", "os"));
         var batch = new BatchBuilder();
         batch.begin(ByteBuffer.allocate(256));
-        batch.append(single.broker().clock().millis(), null, word.getBytes(StandardCharsets.UTF_8));
-        try (var embedded = single.client().transactional(ID)) {
+        batch.append(Broker.of(single).clock().millis(), null, word.getBytes(StandardCharsets.UTF_8));
+        try (var embedded = Broker.of(single).client().transactional(ID)) {
             embedded.begin();
             embedded.append(WORDS.topic(), 0, batch.build());
             embedded.commit().join();

@@ -137,7 +137,7 @@ public final class LocalCluster implements AutoCloseable {
         settings.keySet().removeAll(List.of("process.roles", "controller.quorum.voters"));
         Splashdam single = Splashdam.open(directory(1), settings);
         single.listen(
-                single.broker().config().network().listeners().get(0).bind().port());
+                Broker.of(single).config().network().listeners().get(0).bind().port());
         return single;
     }
 

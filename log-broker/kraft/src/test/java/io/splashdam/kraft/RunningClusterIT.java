@@ -106,8 +106,8 @@ class RunningClusterIT {
     @Test
     void embeddedBrokerJoinsThroughABrokerAndRemembersTheControllers() throws Exception {
         try (var joined = Splashdam.open(directory, joining(4, "broker.rack", "east"))) {
-            assertThat(joined.broker().image().broker(4).rack()).isEqualTo("east");
-            assertThat(joined.broker().controlPlane().hasSession()).isTrue();
+            assertThat(Broker.of(joined).image().broker(4).rack()).isEqualTo("east");
+            assertThat(Broker.of(joined).controlPlane().hasSession()).isTrue();
         }
         assertRefused(Map.of("node.id", "4"), "belongs to a node of a cluster");
 

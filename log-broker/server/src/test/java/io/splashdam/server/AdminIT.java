@@ -3,6 +3,7 @@ package io.splashdam.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.util.List;
 import java.util.Map;
@@ -120,9 +121,9 @@ class AdminIT {
 
     @Test
     void replicasCanBeAssignedToThisNode() throws Exception {
-        int node = splashdam.broker().image().nodeId();
+        int node = Broker.of(splashdam).image().nodeId();
         create(new NewTopic("byhand", Map.of(0, List.of(node), 1, List.of(node))));
-        assertThat(splashdam.broker().image().topic("byhand").partitions()).isEqualTo(2);
+        assertThat(Broker.of(splashdam).image().topic("byhand").partitions()).isEqualTo(2);
     }
 
     @Test
@@ -159,14 +160,14 @@ class AdminIT {
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "t");
         assertFails(alteration(topic, "retention.ms", "soon"), InvalidConfigurationException.class);
         assertFails(alteration(topic, "retention", "1"), InvalidConfigurationException.class);
-        int node = splashdam.broker().image().nodeId();
+        int node = Broker.of(splashdam).image().nodeId();
         ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(node));
         assertFails(alteration(broker, "num.partitions", "2"), InvalidRequestException.class);
     }
 
     @Test
     void brokerConfigsAreDescribed() throws Exception {
-        int node = splashdam.broker().image().nodeId();
+        int node = Broker.of(splashdam).image().nodeId();
         Config config = describe(new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(node)));
         assertThat(config.get("num.partitions").value()).isNotBlank();
         assertThat(config.get("num.partitions").isReadOnly()).isTrue();
@@ -177,7 +178,7 @@ class AdminIT {
         Node controller = admin.describeCluster().controller().get();
         assertThat(admin.describeCluster().nodes().get()).containsExactly(controller);
         assertThat(admin.describeCluster().clusterId().get())
-                .isEqualTo(splashdam.broker().image().clusterId());
+                .isEqualTo(Broker.of(splashdam).image().clusterId());
     }
 
     @Test

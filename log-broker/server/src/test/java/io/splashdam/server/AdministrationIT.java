@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,7 +74,7 @@ class AdministrationIT {
         splashdam = Splashdam.open(directory);
         bootstrap = splashdam.listen(0);
         admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
-        node = splashdam.broker().image().nodeId();
+        node = Broker.of(splashdam).image().nodeId();
     }
 
     @AfterEach
@@ -133,11 +134,10 @@ class AdministrationIT {
         produce("t", 1, "kept");
         restart();
         produce("t", 1, "more");
-        assertThat(splashdam.broker().image().topic("t").partitions()).isEqualTo(2);
-        assertThat(splashdam
-                        .broker()
+        assertThat(Broker.of(splashdam).image().topic("t").partitions()).isEqualTo(2);
+        assertThat(Broker.of(splashdam)
                         .partitions()
-                        .of(splashdam.broker().image().topic("t").id(), 1)
+                        .of(Broker.of(splashdam).image().topic("t").id(), 1)
                         .endOffset())
                 .isEqualTo(2);
     }
@@ -158,7 +158,7 @@ class AdministrationIT {
                         Map.of("t", NewPartitions.increaseTo(3)), new CreatePartitionsOptions().validateOnly(true))
                 .all()
                 .get();
-        assertThat(splashdam.broker().image().topic("t").partitions()).isEqualTo(2);
+        assertThat(Broker.of(splashdam).image().topic("t").partitions()).isEqualTo(2);
     }
 
     @Test

@@ -20,7 +20,7 @@ final class AuthorizedBroker implements AutoCloseable {
     private final Splashdam splashdam = Splashdam.inMemory(SecurityFixtures.brokerSettings());
     private final List<RawClient> clients = new ArrayList<>();
     final String bootstrap = splashdam.listen(0);
-    final Broker broker = splashdam.broker();
+    final Broker broker = Broker.of(splashdam);
 
     AuthorizedBroker() {
         List.of("root", "alice", "eve").forEach(user -> SecurityFixtures.addUser(broker, user));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,7 +62,7 @@ class BrokerConfigsIT {
         admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
         broker = new ConfigResource(
                 ConfigResource.Type.BROKER,
-                String.valueOf(splashdam.broker().image().nodeId()));
+                String.valueOf(Broker.of(splashdam).image().nodeId()));
     }
 
     @AfterEach
@@ -105,8 +106,8 @@ class BrokerConfigsIT {
             assertThat(entry.source()).isEqualTo(source);
             assertThat(entry.isReadOnly()).isFalse();
         }
-        var topic = splashdam.broker().image().topic("t");
-        assertThat(splashdam.broker().directory().log(topic.id(), 0).config().retentionMs())
+        var topic = Broker.of(splashdam).image().topic("t");
+        assertThat(Broker.of(splashdam).directory().log(topic.id(), 0).config().retentionMs())
                 .isEqualTo(Long.parseLong(value));
     }
 
@@ -151,7 +152,7 @@ class BrokerConfigsIT {
         alter(ALL, OpType.DELETE, "log.cleaner.io.max.bytes.per.second", null);
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(firstOffset()).isPositive());
-        assertThat(splashdam.broker().config().cleaning().memory().dedupeBufferBytes())
+        assertThat(Broker.of(splashdam).config().cleaning().memory().dedupeBufferBytes())
                 .isEqualTo(2 << 20);
     }
 
@@ -207,7 +208,7 @@ class BrokerConfigsIT {
         }
         assertFails(
                 alteration(new ConfigResource(ConfigResource.Type.BROKER, ""), OpType.APPEND, "log.retention.ms", "1"));
-        assertThat(splashdam.broker().image().configuredBrokers()).isEmpty();
+        assertThat(Broker.of(splashdam).image().configuredBrokers()).isEmpty();
     }
 
     @Test
@@ -229,7 +230,7 @@ class BrokerConfigsIT {
         for (KafkaFuture<Void> change : changes) {
             change.get();
         }
-        assertThat(splashdam.broker().image().topic("t").configs()).containsOnlyKeys(names);
+        assertThat(Broker.of(splashdam).image().topic("t").configs()).containsOnlyKeys(names);
     }
 
     private void restart() {

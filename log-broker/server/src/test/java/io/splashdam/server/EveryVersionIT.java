@@ -2,6 +2,7 @@ package io.splashdam.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.server.wire.SupportedApis;
 import java.util.Collections;
@@ -104,7 +105,7 @@ class EveryVersionIT {
         splashdam = Splashdam.inMemory();
         client = new RawClient(splashdam.listen(0));
         splashdam.client().createTopicIfAbsent(TOPIC, 1, Map.of());
-        java.util.UUID id = splashdam.broker().image().topic(TOPIC).id();
+        java.util.UUID id = Broker.of(splashdam).image().topic(TOPIC).id();
         topicId = new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
         produce(9, "first");
         findCoordinator(4);
@@ -466,7 +467,7 @@ class EveryVersionIT {
                 .iterator()
                 .next();
         assertThat(deleted.errorCode()).isEqualTo((short) NONE);
-        assertThat(splashdam.broker().image().topic(name)).isNull();
+        assertThat(Broker.of(splashdam).image().topic(name)).isNull();
     }
 
     static Stream<Integer> deleteRecords() {
@@ -551,7 +552,7 @@ class EveryVersionIT {
                         new DescribeConfigsRequestData.DescribeConfigsResource()
                                 .setResourceType((byte) 4)
                                 .setResourceName(String.valueOf(
-                                        splashdam.broker().image().nodeId()))
+                                        Broker.of(splashdam).image().nodeId()))
                                 .setConfigurationKeys(null)))
                 .setIncludeSynonyms(true)
                 .setIncludeDocumentation(version >= 3);
@@ -584,7 +585,7 @@ class EveryVersionIT {
                 .responses()
                 .get(0);
         assertThat(answer.errorCode()).as(answer.errorMessage()).isEqualTo((short) NONE);
-        assertThat(splashdam.broker().image().topic(TOPIC).configs()).containsEntry("retention.ms", "86400000");
+        assertThat(Broker.of(splashdam).image().topic(TOPIC).configs()).containsEntry("retention.ms", "86400000");
     }
 
     static Stream<Integer> clusters() {

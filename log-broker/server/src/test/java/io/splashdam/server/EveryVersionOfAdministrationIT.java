@@ -2,6 +2,7 @@ package io.splashdam.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.server.wire.Feature;
 import java.util.List;
@@ -51,7 +52,7 @@ class EveryVersionOfAdministrationIT {
         splashdam = Splashdam.inMemory();
         client = new RawClient(splashdam.listen(0));
         splashdam.client().createTopicIfAbsent(TOPIC, 1, Map.of());
-        java.util.UUID id = splashdam.broker().image().topic(TOPIC).id();
+        java.util.UUID id = Broker.of(splashdam).image().topic(TOPIC).id();
         topicId = new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
         client.ask(produce(), 9, ProduceResponseData.class);
     }
@@ -99,7 +100,7 @@ class EveryVersionOfAdministrationIT {
                 .responses()
                 .get(0);
         assertThat(answer.errorCode()).as(answer.errorMessage()).isEqualTo((short) NONE);
-        assertThat(splashdam.broker().image().topic("replaced").configs())
+        assertThat(Broker.of(splashdam).image().topic("replaced").configs())
                 .containsExactlyEntriesOf(Map.of("retention.ms", "1" + version));
     }
 
@@ -134,7 +135,7 @@ class EveryVersionOfAdministrationIT {
     @MethodSource("growths")
     void createPartitions(int version) {
         splashdam.client().createTopicIfAbsent("growing", 1, Map.of());
-        int wanted = splashdam.broker().image().topic("growing").partitions() + 1;
+        int wanted = Broker.of(splashdam).image().topic("growing").partitions() + 1;
         CreatePartitionsRequestData.CreatePartitionsTopicCollection topics =
                 new CreatePartitionsRequestData.CreatePartitionsTopicCollection();
         topics.add(new CreatePartitionsRequestData.CreatePartitionsTopic()
@@ -148,7 +149,7 @@ class EveryVersionOfAdministrationIT {
                 .results()
                 .get(0);
         assertThat(answer.errorCode()).as(answer.errorMessage()).isEqualTo((short) NONE);
-        assertThat(splashdam.broker().image().topic("growing").partitions()).isEqualTo(wanted);
+        assertThat(Broker.of(splashdam).image().topic("growing").partitions()).isEqualTo(wanted);
     }
 
     static Stream<Integer> elections() {

@@ -3,6 +3,7 @@ package io.splashdam.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,7 @@ class EveryVersionOfTransactionsIT {
         splashdam = Splashdam.inMemory();
         client = new RawClient(splashdam.listen(0));
         splashdam.client().createTopicIfAbsent(TOPIC, 2, Map.of());
-        java.util.UUID id = splashdam.broker().image().topic(TOPIC).id();
+        java.util.UUID id = Broker.of(splashdam).image().topic(TOPIC).id();
         topicId = new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
         await().until(() -> init("first", 4).errorCode() == 0);
     }

@@ -3,6 +3,7 @@ package io.splashdam.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +120,7 @@ class FetchIT {
     void deletedPartitionEndsTheWait() {
         client.send(request(LONG_MS, 1, partition(0, 0)), 12);
         assertThat(client.isSilentFor(100)).isTrue();
-        splashdam.broker().topics().delete(TOPIC).join();
+        Broker.of(splashdam).topics().delete(TOPIC).join();
         assertThat(only(client.receive(FetchResponseData.class, 12)).errorCode())
                 .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
     }
@@ -165,7 +166,7 @@ class FetchIT {
 
     @Test
     void leaderEpochsAreChecked() {
-        int epoch = splashdam.broker().partitions().of(topicId(), 0).leaderEpoch();
+        int epoch = Broker.of(splashdam).partitions().of(topicId(), 0).leaderEpoch();
         FetchPartition ahead = partition(0, 0).setCurrentLeaderEpoch(epoch + 1);
         assertThat(only(fetch(request(LONG_MS, 1, ahead))).errorCode()).isEqualTo(Errors.UNKNOWN_LEADER_EPOCH.code());
         FetchPartition right = partition(0, 0).setCurrentLeaderEpoch(epoch);
@@ -224,7 +225,7 @@ class FetchIT {
     void waitingRequestOutlivesItsSession() {
         FetchResponseData opened = fetch(request(0, 1, partition(0, 0)).setSessionEpoch(0));
         client.send(in(opened, 1).setMaxWaitMs(Integer.MAX_VALUE), 12);
-        await().until(splashdam.broker().partitions().of(topicId(), 0)::pollReaders);
+        await().until(Broker.of(splashdam).partitions().of(topicId(), 0)::pollReaders);
         producer.ask(in(opened, -1), 12, FetchResponseData.class);
         produce(0, "late");
         assertThat(values(only(client.receive(FetchResponseData.class, 12, 0)))).containsExactly("late");
@@ -293,7 +294,7 @@ class FetchIT {
     }
 
     private UUID topicId() {
-        return splashdam.broker().image().topic(TOPIC).id();
+        return Broker.of(splashdam).image().topic(TOPIC).id();
     }
 
     private FetchResponseData fetch(FetchRequestData request) {

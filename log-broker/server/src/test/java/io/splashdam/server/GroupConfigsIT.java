@@ -3,6 +3,7 @@ package io.splashdam.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.nio.file.Path;
 import java.util.List;
@@ -120,7 +121,7 @@ class GroupConfigsIT {
         }
         assertThatThrownBy(() -> describe(new ConfigResource(ConfigResource.Type.GROUP, "")))
                 .hasCauseInstanceOf(InvalidRequestException.class);
-        assertThat(splashdam.broker().image().configuredGroups()).isEmpty();
+        assertThat(Broker.of(splashdam).image().configuredGroups()).isEmpty();
     }
 
     @Test
@@ -129,7 +130,7 @@ class GroupConfigsIT {
         admin.incrementalAlterConfigs(Map.of(GROUP, wanted), new AlterConfigsOptions().validateOnly(true))
                 .all()
                 .get();
-        assertThat(splashdam.broker().image().configuredGroups()).isEmpty();
+        assertThat(Broker.of(splashdam).image().configuredGroups()).isEmpty();
     }
 
     private void assertEntry(String name, String value, ConfigSource source) throws Exception {

@@ -2,6 +2,7 @@ package io.splashdam.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +98,7 @@ class OrderOfChecksIT {
                         .find(reserved)
                         .errorCode())
                 .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
-        assertThat(splashdam.broker().image().topic(reserved)).isNull();
+        assertThat(Broker.of(splashdam).image().topic(reserved)).isNull();
     }
 
     @Test
@@ -124,7 +125,7 @@ class OrderOfChecksIT {
     void duplicateConfigChangesAreRejected() {
         assertThat(change("there", "retention.ms", 0, 0))
                 .containsExactly(Errors.INVALID_REQUEST, Errors.INVALID_REQUEST);
-        assertThat(splashdam.broker().image().topic("there").configs()).isEmpty();
+        assertThat(Broker.of(splashdam).image().topic("there").configs()).isEmpty();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.splashdam.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchDamage;
@@ -146,7 +147,7 @@ class ProduceIT {
                             .errorCode())
                     .isZero();
         }
-        try (LocalReader reader = splashdam.client().reader("packed", 0, 0)) {
+        try (LocalReader reader = Broker.of(splashdam).client().reader("packed", 0, 0)) {
             ByteBuffer batches = reader.poll(1 << 20, 0);
             MemoryRecords read = MemoryRecords.readableRecords(batches);
             assertThat(read.batches()).hasSize(2).allSatisfy(batch -> {
@@ -166,7 +167,7 @@ class ProduceIT {
 
     @Test
     void clientsCannotWriteToInternalTopics() {
-        splashdam.broker().topics().findOrCreateOffsets().join();
+        Broker.of(splashdam).topics().findOrCreateOffsets().join();
         assertThat(ask(request(ALL, topic("__consumer_offsets", 0, RawClient.records("a"))))
                         .errorCode())
                 .isEqualTo(Errors.INVALID_TOPIC_EXCEPTION.code());
@@ -195,7 +196,7 @@ class ProduceIT {
     @Test
     void repeatedBatchReturnsItsOriginalOffset() {
         byte[] value = "once".getBytes(StandardCharsets.UTF_8);
-        long id = splashdam.broker().controller().nextProducerId().join();
+        long id = Broker.of(splashdam).controller().nextProducerId().join();
         MemoryRecords first = idempotent(id, 0, value);
         MemoryRecords second = idempotent(id, 1, value);
         assertThat(ask(request(ALL, topic(TOPIC, 0, first))).baseOffset()).isZero();
@@ -212,7 +213,7 @@ class ProduceIT {
     @Tag("soak")
     void convertedBatchWithoutHeapIsNotOvertaken() {
         splashdam.client().createTopicIfAbsent("plain", 1, Map.of("compression.type", "uncompressed"));
-        long id = splashdam.broker().controller().nextProducerId().join();
+        long id = Broker.of(splashdam).controller().nextProducerId().join();
         var large = new SimpleRecord(System.currentTimeMillis(), new byte[1_000_000]);
         Compression zstd = Compression.zstd().build();
         // These fill the heap, and are then refused for their id.

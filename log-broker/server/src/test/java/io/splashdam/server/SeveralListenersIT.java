@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.ListenerFactory.Listener;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.config.ListenerConfig;
@@ -44,8 +45,8 @@ class SeveralListenersIT {
 
     private void open(Map<String, String> settings) throws IOException {
         splashdam = Splashdam.inMemory(settings);
-        for (ListenerConfig listener : splashdam.broker().config().network().listeners()) {
-            listeners.add(splashdam.broker().listen(listener));
+        for (ListenerConfig listener : Broker.of(splashdam).config().network().listeners()) {
+            listeners.add(Broker.of(splashdam).listen(listener));
         }
     }
 
@@ -123,7 +124,7 @@ class SeveralListenersIT {
                 .anyMatch(address -> address instanceof Inet6Address && address.isLoopbackAddress()));
         open(Map.of("listeners", "PLAINTEXT://127.0.0.1:0"));
         int port = listeners.get(0).port();
-        splashdam.broker().listen(ListenerConfig.plaintext("::1", port));
+        Broker.of(splashdam).listen(ListenerConfig.plaintext("::1", port));
         for (String address : List.of("127.0.0.1", "[::1]")) {
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", address + ":" + port))) {
                 assertThat(admin.describeCluster().nodes().get())
@@ -150,8 +151,7 @@ class SeveralListenersIT {
     @Test
     void portInUseIsReported() throws Exception {
         open(TWO);
-        assertThatThrownBy(() -> splashdam
-                        .broker()
+        assertThatThrownBy(() -> Broker.of(splashdam)
                         .listen(ListenerConfig.plaintext(
                                 "127.0.0.1", listeners.get(0).port())))
                 .isInstanceOf(IOException.class)

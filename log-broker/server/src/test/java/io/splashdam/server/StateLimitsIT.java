@@ -274,7 +274,7 @@ class StateLimitsIT {
     private void start(String limit, String value) {
         settings.putAll(Map.of(limit, value, "journal.bytes", "8mb", "super.users", "User:eve;User:alice"));
         splashdam = Splashdam.open(directory, settings);
-        List.of("alice", "eve").forEach(user -> SecurityFixtures.addUser(splashdam.broker(), user));
+        List.of("alice", "eve").forEach(user -> SecurityFixtures.addUser(Broker.of(splashdam), user));
         splashdam.client().createTopic(TOPIC, 1, Map.of());
         connect();
     }
@@ -286,7 +286,7 @@ class StateLimitsIT {
     }
 
     private void connect() {
-        broker = splashdam.broker();
+        broker = Broker.of(splashdam);
         String bootstrap = splashdam.listen(0);
         eve = new RawClient(bootstrap).as("eve");
         alice = new RawClient(bootstrap).as("alice");

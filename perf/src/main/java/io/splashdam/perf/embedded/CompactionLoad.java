@@ -1,5 +1,6 @@
 package io.splashdam.perf.embedded;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.compaction.CleanablePart;
@@ -76,8 +77,7 @@ public final class CompactionLoad implements AutoCloseable {
         ConcurrentHistogram quiet = probe(() -> false, plan.quietS());
         long cpuBefore = cleanerCpuNs();
         long startNs = System.nanoTime();
-        splashdam
-                .broker()
+        Broker.of(splashdam)
                 .topics()
                 .alterConfigs(
                         COMPACTED_TOPIC,
@@ -130,7 +130,9 @@ public final class CompactionLoad implements AutoCloseable {
                 builder.append(nowMs, key, payload.value(sent++));
             }
             permits.acquire();
-            splashdam.client().append(COMPACTED_TOPIC, 0, builder.build(), new CompletionCallback(permits::release));
+            Broker.of(splashdam)
+                    .client()
+                    .append(COMPACTED_TOPIC, 0, builder.build(), new CompletionCallback(permits::release));
         }
         permits.acquire(FILLS_IN_FLIGHT);
     }
@@ -154,7 +156,7 @@ public final class CompactionLoad implements AutoCloseable {
             builder.begin(ByteBuffer.allocate(256));
             builder.append(System.currentTimeMillis(), null, value);
             CountDownLatch completed = new CountDownLatch(1);
-            splashdam.client().append(PROBE_TOPIC, 0, builder.build(), new CompletionCallback(() -> {
+            Broker.of(splashdam).client().append(PROBE_TOPIC, 0, builder.build(), new CompletionCallback(() -> {
                 times.recordValue(Math.min(MAX_US, (System.nanoTime() - dueNs) / 1000));
                 completed.countDown();
             }));
@@ -167,8 +169,7 @@ public final class CompactionLoad implements AutoCloseable {
 
     private boolean isClean() {
         try {
-            CleanablePart part = splashdam
-                    .broker()
+            CleanablePart part = Broker.of(splashdam)
                     .directory()
                     .cleaner()
                     .cleanablePart(log(), log().endOffset(), System.currentTimeMillis());
@@ -179,8 +180,9 @@ public final class CompactionLoad implements AutoCloseable {
     }
 
     private PartitionLog log() {
-        TopicImage topic = splashdam.client().cluster().topic(COMPACTED_TOPIC);
-        PartitionLog log = topic == null ? null : splashdam.broker().directory().log(topic.id(), 0);
+        TopicImage topic = Broker.of(splashdam).client().cluster().topic(COMPACTED_TOPIC);
+        PartitionLog log =
+                topic == null ? null : Broker.of(splashdam).directory().log(topic.id(), 0);
         if (log == null) {
             throw new IllegalStateException("Expected the log of " + COMPACTED_TOPIC);
         }

@@ -1,5 +1,6 @@
 package io.splashdam.perf.embedded;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.local.LocalClient;
@@ -40,7 +41,7 @@ public final class EmbeddedTopic implements AutoCloseable {
                 .createTopicIfAbsent(
                         name, plan.partitions(), requested == null ? Map.of() : Map.of(DURABILITY, requested));
         String ofAll = settings.getOrDefault(DURABILITY, "fsync");
-        TopicImage image = splashdam.client().cluster().topic(name);
+        TopicImage image = Broker.of(splashdam).client().cluster().topic(name);
         return new EmbeddedTopic(splashdam, name, isNew && !plan.isKept(), durability(image, ofAll));
     }
 
@@ -49,7 +50,7 @@ public final class EmbeddedTopic implements AutoCloseable {
     }
 
     LocalClient client() {
-        return splashdam.client();
+        return Broker.of(splashdam).client();
     }
 
     String name() {

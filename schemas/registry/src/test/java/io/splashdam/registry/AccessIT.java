@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.cluster.security.QuotaEntity;
@@ -56,9 +57,9 @@ class AccessIT {
                 Files.writeString(directory.resolve("node.pem"), pem).toString());
         splashdam = Splashdam.inMemory(settings);
         List.of("admin", "writer", "reader", "greedy")
-                .forEach(user -> SecurityFixtures.addUser(splashdam.broker(), user));
+                .forEach(user -> SecurityFixtures.addUser(Broker.of(splashdam), user));
         SecurityFixtures.addAcls(
-                splashdam.broker(),
+                Broker.of(splashdam),
                 "ALLOW admin ALTER CLUSTER",
                 "ALLOW writer WRITE TOPIC shop*",
                 "ALLOW reader READ TOPIC shop*");
@@ -101,7 +102,7 @@ class AccessIT {
 
     @Test
     void processorTimeObeysTheQuotaOfItsUser() {
-        SecurityFixtures.setQuota(splashdam.broker(), new QuotaEntity("greedy", null, null), QuotaType.REQUEST, 1e-6);
+        SecurityFixtures.setQuota(Broker.of(splashdam), new QuotaEntity("greedy", null, null), QuotaType.REQUEST, 1e-6);
 
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> as("greedy").get("/subjects").response().statusCode() != 200);
@@ -176,7 +177,7 @@ class AccessIT {
 
     private static String responseFor(String host) throws Exception {
         try (var socket =
-                new Socket("127.0.0.1", splashdam.broker().schemaRegistry().port())) {
+                new Socket("127.0.0.1", Broker.of(splashdam).schemaRegistry().port())) {
             socket.getOutputStream().write(("GET /subjects HTTP/1.1\r\nHost: " + host + "\r\n\r\n").getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.record.BatchBuilder;
@@ -78,8 +79,8 @@ class StorageIT {
                 "100"))) {
             new Rest(splashdam.schemaRegistryUrl()).register("s", avro("a")).id();
             assertThat(TopicConfig.ofExisting(
-                                    splashdam.broker().config(),
-                                    splashdam.broker().image().topic(TOPIC))
+                                    Broker.of(splashdam).config(),
+                                    Broker.of(splashdam).image().topic(TOPIC))
                             .overrides())
                     .containsAllEntriesOf(
                             Map.of("durability", "fsync", "retention.ms", "-1", "cleanup.policy", "delete"));
@@ -118,14 +119,14 @@ class StorageIT {
             assertThatThrownBy(() ->
                             producer.send(new ProducerRecord<>(TOPIC, "k", "v")).get())
                     .hasCauseInstanceOf(InvalidTopicException.class);
-            assertThat(splashdam
-                            .broker()
+            assertThat(Broker.of(splashdam)
                             .topics()
                             .replaceConfigs(TOPIC, Map.of(), false)
                             .join()
                             .isDone())
                     .isFalse();
-            assertThat(splashdam.client().deleteRecordsBefore(TOPIC, 0, 1)).isCompletedExceptionally();
+            assertThat(Broker.of(splashdam).client().deleteRecordsBefore(TOPIC, 0, 1))
+                    .isCompletedExceptionally();
             assertThat(admin.listTopics().names().get()).isEmpty();
             rest.register("t", avro("b")).is("{'id':2}");
         }
@@ -153,10 +154,10 @@ class StorageIT {
         try (Splashdam splashdam = open(Map.of())) {
             var rest = new Rest(splashdam.schemaRegistryUrl());
             rest.get("/subjects").is("[]");
-            splashdam.client().append(TOPIC, 0, batch("other", "text"));
+            Broker.of(splashdam).client().append(TOPIC, 0, batch("other", "text"));
             rest.register("s", avro("a")).is("{'id':1}");
 
-            splashdam.client().append(TOPIC, 0, batch("splashdam.schemas.2", "{}"));
+            Broker.of(splashdam).client().append(TOPIC, 0, batch("splashdam.schemas.2", "{}"));
             rest.get("/schemas/ids/2").isRefused(50001, "newer version", "offset 2");
             rest.register("t", avro("b")).isRefused(50001);
             assertThat(splashdam.client().endOffset(TOPIC, 0)).isEqualTo(3);
@@ -176,7 +177,7 @@ class StorageIT {
                     "'configure':{'subject':'','settings':{'compatibility':'FULL','normalize':true,'mode':'IMPORT'}}");
             for (int i = 0; i < changes.size(); i++) {
                 String value = "{'revision':" + i + ",'owner':5,'change':{" + changes.get(i) + "}}";
-                splashdam.client().append(TOPIC, 0, batch("splashdam.schemas.1", value.replace('\'', '"')));
+                Broker.of(splashdam).client().append(TOPIC, 0, batch("splashdam.schemas.1", value.replace('\'', '"')));
             }
             rest.get("/schemas?deleted=true")
                     .is("[{'subject':'s','version':2,'id':7,'schemaType':'JSON','schema':'?','deleted':true,"
@@ -196,7 +197,7 @@ class StorageIT {
                 rest.delete("/subjects/" + subject).json();
                 rest.delete("/subjects/" + subject + "?permanent=true").json();
             }
-            assertThat(splashdam.broker().budgets().schemas().used()).isBetween(1L, 500L);
+            assertThat(Broker.of(splashdam).budgets().schemas().used()).isBetween(1L, 500L);
             rest.register("t", large("b", 10_000)).is("{'id':2}");
         }
     }

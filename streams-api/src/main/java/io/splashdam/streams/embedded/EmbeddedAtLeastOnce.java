@@ -55,7 +55,7 @@ final class EmbeddedAtLeastOnce implements OutputTransaction {
     @Override
     public PendingCommit beginCommit(Runnable onCompletion) {
         BufferedOutputs.Finished finished = buffered.finish();
-        Embedded.removeDeleted(client, offsets);
+        EmbeddedLog.removeDeleted(client, offsets);
         Map<TopicPartition, Committed> next = Committed.of(offsets, metadata);
         CompletableFuture<long[]> appended = finished.batches().isEmpty()
                 ? CompletableFuture.completedFuture(new long[0])

@@ -1,5 +1,6 @@
 package io.splashdam.streams.embedded;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ConsoleFactory;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record EmbeddedHost(Splashdam splashdam) implements HostBroker, ConsoleHost {
     @Override
     public int nodeId() {
-        return splashdam.client().cluster().nodeId();
+        return Broker.of(splashdam).client().cluster().nodeId();
     }
 
     @Override
@@ -28,12 +29,12 @@ record EmbeddedHost(Splashdam splashdam) implements HostBroker, ConsoleHost {
 
     @Override
     public HttpUsers readersOf(String group) {
-        return splashdam.client().readersOf(group);
+        return Broker.of(splashdam).client().readersOf(group);
     }
 
     @Override
     public Map<String, ?> registrySettings() {
-        return splashdam.broker().schemaRegistrySettings();
+        return Broker.of(splashdam).schemaRegistrySettings();
     }
 
     /** Returns a serde for a topic, with the broker's schema registry if the serde needs one. */
@@ -43,13 +44,13 @@ record EmbeddedHost(Splashdam splashdam) implements HostBroker, ConsoleHost {
 
     @Override
     public Site site() {
-        return splashdam.broker().site();
+        return Broker.of(splashdam).site();
     }
 
     @Override
     public @Nullable InetSocketAddress consoleAddress() {
-        ConsoleFactory.Server console = splashdam.broker().console();
-        return console == null || splashdam.broker().config().console().isAuto()
+        ConsoleFactory.Server console = Broker.of(splashdam).console();
+        return console == null || Broker.of(splashdam).config().console().isAuto()
                 ? null
                 : new InetSocketAddress(console.host(), console.port());
     }

@@ -70,7 +70,7 @@ final class EmbeddedTransaction implements OutputTransaction {
         for (TopicBatches part : finished.batches()) {
             producer.append(part.topic(), part.partition(), part.batches());
         }
-        Embedded.removeDeleted(client, offsets);
+        EmbeddedLog.removeDeleted(client, offsets);
         if (!offsets.isEmpty()) {
             producer.sendOffsets(new LocalGroupMember(group, -1, UNKNOWN_MEMBER_ID), offsets, metadata);
         }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.embedded;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchView;
@@ -60,7 +61,7 @@ public final class TopicReader {
         RecordCursor cursor = RecordCursor.skippingDamage();
         for (int partition = 0; partition < splashdam.client().partitionCount(topic); partition++) {
             long start = splashdam.client().beginningOffset(topic, partition);
-            try (LocalReader reader = splashdam.client().reader(topic, partition, start)) {
+            try (LocalReader reader = Broker.of(splashdam).client().reader(topic, partition, start)) {
                 while (!reader.isAtEnd()) {
                     ByteBuffer batches = reader.poll(READ_BYTES, 0);
                     for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {

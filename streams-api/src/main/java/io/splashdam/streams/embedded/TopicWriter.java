@@ -1,5 +1,6 @@
 package io.splashdam.streams.embedded;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.state.ByteSink;
@@ -63,7 +64,7 @@ public final class TopicWriter<K, V> implements AutoCloseable {
             Splashdam splashdam, String topic, Serde<K> keySerde, Serde<V> valueSerde) {
         EmbeddedHost host = new EmbeddedHost(splashdam);
         return new TopicWriter<>(
-                splashdam.client(),
+                Broker.of(splashdam).client(),
                 topic,
                 host.bind(keySerde, Role.OUTPUT_KEY),
                 host.bind(valueSerde, Role.OUTPUT_VALUE));

@@ -8,6 +8,7 @@ import io.splashdam.broker.console.Site;
 import io.splashdam.broker.console.WebConsole;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.query.AppQueries;
@@ -40,7 +41,7 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
         Site site = Site.withoutBroker(
                         StateServer.guard(settings), users, "READ on the group " + config.applicationId())
                 .asConsole();
-        apps.forEach(app -> site.addApplication(new ShownApplication(app.internals())));
+        apps.forEach(app -> site.addApplication(new ShownApplication(app.unwrap(Lifecycle.class))));
         Supplier<SSLEngine> tls = StateServer.requiredTls(users, ConsolePort.address(console));
         try {
             ConsoleFactory.Server server = ConsolePort.open(site, console, tls);

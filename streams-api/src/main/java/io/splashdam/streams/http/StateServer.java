@@ -7,8 +7,10 @@ import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.Site;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.app.InstanceContext;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.query.AppQueries;
@@ -85,7 +87,7 @@ public final class StateServer implements AutoCloseable {
      *     that of the system property {@code javax.net.ssl.keyStore}
      */
     public static StateServer start(KafkaStreams app, String address, @Nullable SSLContext tls) {
-        InstanceContext context = app.internals().context();
+        InstanceContext context = app.unwrap(Lifecycle.class).context();
         return start(context.settings(), context.logClient(), address, tls).add(app);
     }
 
@@ -94,8 +96,8 @@ public final class StateServer implements AutoCloseable {
      * later. If there is no broker in this process, its metrics require READ on the group {@code application.id} of
      * these settings.
      */
-    public static StateServer start(StreamsConfig config, LogClient log, String address) {
-        return start(new AppSettings(config), log, address, null);
+    public static StateServer start(StreamsConfig config, LogConnection log, String address) {
+        return start(new AppSettings(config), log.unwrap(LogClient.class), address, null);
     }
 
     private static StateServer start(AppSettings settings, LogClient log, String address, @Nullable SSLContext tls) {
@@ -116,16 +118,16 @@ public final class StateServer implements AutoCloseable {
 
     /** Shows an application, below {@code /applications/ID}. Should be called before it is started. Returns this server. */
     public StateServer add(KafkaStreams app) {
-        site.addApplication(new ShownApplication(app.internals()));
+        site.addApplication(new ShownApplication(app.unwrap(Lifecycle.class)));
         if (app.state() == State.CREATED) {
-            app.internals().advertise(advertisedAddress(address));
+            app.unwrap(Lifecycle.class).advertise(advertisedAddress(address));
         }
         return this;
     }
 
-    /** Returns what the server shows, so that connectors can be added. */
-    public Site site() {
-        return site;
+    /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(site);
     }
 
     /** Other instances redirect clients to {@code application.server}. */

@@ -299,8 +299,8 @@ public class Materialized<K, V, S extends StateStore> {
         return dslStoreSuppliers;
     }
 
-    /** Returns the engine's description of a key-value store. */
-    public StoreShape shape() {
-        return shape;
+    /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(shape);
     }
 }

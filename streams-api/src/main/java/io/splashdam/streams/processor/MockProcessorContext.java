@@ -2,8 +2,8 @@ package io.splashdam.streams.processor;
 
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.testing.MockSource;
-import io.splashdam.streams.engine.testing.MockTask;
 import io.splashdam.streams.processor.api.RecordMetadata;
+import io.splashdam.streams.test.MockTask;
 import java.io.File;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package io.splashdam.streams.state;
 
 import io.splashdam.streams.engine.stores.StoreView;
+import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.internals.StateStoreProvider;
 
 /**
@@ -55,10 +56,28 @@ public final class QueryableStoreTypes {
         return new StoreView<>(StoreView.Kind.SESSION_WITH_HEADERS);
     }
 
+    private abstract static class BuiltInType<T> implements QueryableStoreType<T> {
+        private final StoreView<T> view;
+
+        BuiltInType(StoreView.Kind kind) {
+            this.view = new StoreView<>(kind);
+        }
+
+        @Override
+        public boolean accepts(StateStore stateStore) {
+            return view.accepts(stateStore);
+        }
+
+        @Override
+        public T create(StateStoreProvider storeProvider, String storeName) {
+            return view.create(this, storeProvider, storeName);
+        }
+    }
+
     /** The type that {@link #keyValueStore} returns. */
-    public static class KeyValueStoreType<K, V> extends StoreView<ReadOnlyKeyValueStore<K, V>> {
+    public static class KeyValueStoreType<K, V> extends BuiltInType<ReadOnlyKeyValueStore<K, V>> {
         KeyValueStoreType() {
-            super(Kind.KEY_VALUE);
+            super(StoreView.Kind.KEY_VALUE);
         }
 
         @Override
@@ -69,9 +88,9 @@ public final class QueryableStoreTypes {
 
     /** The type that {@link #timestampedKeyValueStore} returns. */
     public static class TimestampedKeyValueStoreType<K, V>
-            extends StoreView<ReadOnlyKeyValueStore<K, ValueAndTimestamp<V>>> {
+            extends BuiltInType<ReadOnlyKeyValueStore<K, ValueAndTimestamp<V>>> {
         TimestampedKeyValueStoreType() {
-            super(Kind.TIMESTAMPED_KEY_VALUE);
+            super(StoreView.Kind.TIMESTAMPED_KEY_VALUE);
         }
 
         @Override
@@ -82,9 +101,9 @@ public final class QueryableStoreTypes {
     }
 
     /** The type that {@link #windowStore} returns. */
-    public static class WindowStoreType<K, V> extends StoreView<ReadOnlyWindowStore<K, V>> {
+    public static class WindowStoreType<K, V> extends BuiltInType<ReadOnlyWindowStore<K, V>> {
         WindowStoreType() {
-            super(Kind.WINDOW);
+            super(StoreView.Kind.WINDOW);
         }
 
         @Override
@@ -95,9 +114,9 @@ public final class QueryableStoreTypes {
 
     /** The type that {@link #timestampedWindowStore} returns. */
     public static class TimestampedWindowStoreType<K, V>
-            extends StoreView<ReadOnlyWindowStore<K, ValueAndTimestamp<V>>> {
+            extends BuiltInType<ReadOnlyWindowStore<K, ValueAndTimestamp<V>>> {
         TimestampedWindowStoreType() {
-            super(Kind.TIMESTAMPED_WINDOW);
+            super(StoreView.Kind.TIMESTAMPED_WINDOW);
         }
 
         @Override
@@ -107,9 +126,9 @@ public final class QueryableStoreTypes {
     }
 
     /** The type that {@link #sessionStore} returns. */
-    public static class SessionStoreType<K, V> extends StoreView<ReadOnlySessionStore<K, V>> {
+    public static class SessionStoreType<K, V> extends BuiltInType<ReadOnlySessionStore<K, V>> {
         SessionStoreType() {
-            super(Kind.SESSION);
+            super(StoreView.Kind.SESSION);
         }
 
         @Override

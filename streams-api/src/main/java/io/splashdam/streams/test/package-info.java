@@ -1,5 +1,6 @@
 /**
- * The records that tests exchange with a {@link io.splashdam.streams.TopologyTestDriver}. Used by the test's thread.
+ * The records that tests exchange with a {@link io.splashdam.streams.TopologyTestDriver}, and the superclass of the
+ * mock contexts. Used by the test's thread.
  */
 @NullMarked
 package io.splashdam.streams.test;

@@ -99,7 +99,7 @@ final class ChainChild implements AutoCloseable {
             Splashdam splashdam = Splashdam.open(directory.resolve("data"));
             Chain.TOPICS.forEach(topic -> splashdam.client().createTopicIfAbsent(topic, Chain.PARTITIONS, Map.of()));
             bootstrap = splashdam.listen(0);
-            logClient = Embedded.on(splashdam);
+            logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         } else {
             logClient = KafkaCluster.at(bootstrap, Map.of());
             Chain.TOPICS.forEach(topic -> logClient.createTopicIfAbsent(topic, Chain.PARTITIONS, Map.of()));

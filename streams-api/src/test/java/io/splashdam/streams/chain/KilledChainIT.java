@@ -122,7 +122,7 @@ class KilledChainIT {
 
     private long checkEmbedded(boolean isCaching, String run) throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
-            return check(splashdam.listen(0), Embedded.on(splashdam), isCaching, run);
+            return check(splashdam.listen(0), Embedded.on(splashdam).unwrap(LogClient.class), isCaching, run);
         }
     }
 

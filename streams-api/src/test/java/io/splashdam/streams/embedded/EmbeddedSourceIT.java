@@ -2,10 +2,12 @@ package io.splashdam.streams.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
@@ -26,8 +28,9 @@ class EmbeddedSourceIT {
     @Test
     void passesOverWhatHasBeenDeletedBeforeItWasRead() {
         try (Splashdam splashdam = Splashdam.open(temp);
-                RecordSource source = Embedded.on(splashdam).source(ProcessingGuarantee.EXACTLY_ONCE)) {
-            LocalClient client = splashdam.client();
+                RecordSource source =
+                        Embedded.on(splashdam).unwrap(LogClient.class).source(ProcessingGuarantee.EXACTLY_ONCE)) {
+            LocalClient client = Broker.of(splashdam).client();
             client.createTopicIfAbsent("in", 1, Map.of());
             source.assign(new TopicPartition("in", 0), 0);
             BatchBuilder batch = new BatchBuilder(1 << 10);

@@ -2,6 +2,7 @@ package io.splashdam.streams.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.util.Map;
 import org.apache.kafka.common.serialization.Serdes;
@@ -16,7 +17,7 @@ class TopicReaderIT {
                 writer.write("deleted", "1", 0);
                 writer.write("kept", "2", 0);
             }
-            splashdam.client().deleteRecordsBefore("t", 0, 1).join();
+            Broker.of(splashdam).client().deleteRecordsBefore("t", 0, 1).join();
 
             assertThat(TopicReader.latest(splashdam, "t", Serdes.String(), Serdes.String()))
                     .isEqualTo(Map.of("kept", "2"));

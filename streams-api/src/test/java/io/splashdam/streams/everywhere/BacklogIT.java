@@ -3,6 +3,7 @@ package io.splashdam.streams.everywhere;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
@@ -276,7 +277,7 @@ class BacklogIT {
         stream = (place == Place.EMBEDDED ? stream.repartition() : stream).peek(slowAt.apply("exchange"));
         stream.groupByKey().reduce((first, last) -> last).toStream().foreach(slowAt.apply("cache"));
 
-        LogClient log = Embedded.on(splashdam);
+        LogClient log = Embedded.on(splashdam).unwrap(LogClient.class);
         TopicPartition in = new TopicPartition("in", 0);
         try (KafkaStreams app = start(place)) {
             await().atMost(TIMEOUT)
@@ -450,7 +451,8 @@ class BacklogIT {
                                 key,
                                 input.value().isEmpty() ? null : input.value().getBytes(StandardCharsets.UTF_8));
             }
-            batches.forEach((partition, batch) -> splashdam.client().append(topic, partition, batch.build()));
+            batches.forEach(
+                    (partition, batch) -> Broker.of(splashdam).client().append(topic, partition, batch.build()));
         }
     }
 

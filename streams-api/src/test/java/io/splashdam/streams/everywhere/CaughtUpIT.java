@@ -34,7 +34,9 @@ class CaughtUpIT {
         try (Splashdam splashdam = Splashdam.open(temp)) {
             String bootstrap = splashdam.listen(0);
             splashdam.client().createTopicIfAbsent("in", 1, Map.of());
-            LogClient logClient = isOverTcp ? KafkaCluster.at(bootstrap, Map.of()) : Embedded.on(splashdam);
+            LogClient logClient = isOverTcp
+                    ? KafkaCluster.at(bootstrap, Map.of())
+                    : Embedded.on(splashdam).unwrap(LogClient.class);
             logClient.retain();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
                     KafkaProducer<String, String> first = writing(bootstrap, "first");

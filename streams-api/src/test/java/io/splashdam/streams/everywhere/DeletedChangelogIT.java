@@ -2,6 +2,7 @@ package io.splashdam.streams.everywhere;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.state.changelog.ChangelogReader;
@@ -31,13 +32,18 @@ class DeletedChangelogIT {
             for (byte i = 0; i < 4; i++) {
                 batch.begin(ByteBuffer.allocate(1 << 10));
                 batch.append(1L, new byte[] {i}, new byte[] {i});
-                splashdam.client().append("changelog", 0, batch.build());
+                Broker.of(splashdam).client().append("changelog", 0, batch.build());
             }
-            LogClient logClient = isOverTcp ? KafkaCluster.at(splashdam.listen(0), Map.of()) : Embedded.on(splashdam);
+            LogClient logClient = isOverTcp
+                    ? KafkaCluster.at(splashdam.listen(0), Map.of())
+                    : Embedded.on(splashdam).unwrap(LogClient.class);
             logClient.retain();
             try (ChangelogReader changelog = logClient.changelog("changelog", 0)) {
                 assertThat(changelog.beginningOffset()).isZero();
-                splashdam.client().deleteRecordsBefore("changelog", 0, 2).join();
+                Broker.of(splashdam)
+                        .client()
+                        .deleteRecordsBefore("changelog", 0, 2)
+                        .join();
 
                 List<Byte> keys = new ArrayList<>();
                 ChangelogReader.RecordReceiver sink =

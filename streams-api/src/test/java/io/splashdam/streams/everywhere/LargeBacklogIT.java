@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.Soak;
@@ -109,7 +110,7 @@ class LargeBacklogIT {
                     batch.append(START_MS + i, null, product.getBytes(UTF_8));
                     expected.merge(key(product, START_MS + i), 1L, Long::sum);
                 }
-                broker.client().append("orders", partition, batch.build());
+                Broker.of(broker).client().append("orders", partition, batch.build());
             }
         }
     }

@@ -23,7 +23,9 @@ enum Place {
     }
 
     LogClient logClient(Splashdam splashdam, String bootstrap, Map<String, String> clientSettings) {
-        return isOverTcp ? KafkaCluster.at(bootstrap, clientSettings) : Embedded.on(splashdam);
+        return isOverTcp
+                ? KafkaCluster.at(bootstrap, clientSettings)
+                : Embedded.on(splashdam).unwrap(LogClient.class);
     }
 
     ExchangeMode exchange() {

@@ -14,6 +14,7 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,7 +108,9 @@ class SameEverywhereIT {
             String name, int records, boolean isOverTcp, long maxCacheBytes, ExchangeMode exchange) throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data-" + ++runs))) {
             String bootstrap = splashdam.listen(0);
-            LogClient logClient = isOverTcp ? KafkaCluster.at(bootstrap, Map.of()) : Embedded.on(splashdam);
+            LogClient logClient = isOverTcp
+                    ? KafkaCluster.at(bootstrap, Map.of())
+                    : Embedded.on(splashdam).unwrap(LogClient.class);
             return run(name, records, logClient, bootstrap, maxCacheBytes, exchange);
         }
     }
@@ -152,8 +155,11 @@ class SameEverywhereIT {
 
     /** Checks that the group has committed the end offsets of all its input topics. */
     private static void awaitProcessed(KafkaStreams app, Topology topology, String group, LogClient logClient) {
-        List<String> topics = new ArrayList<>(topology.sourceTopics());
-        topology.repartitions().forEach(each -> topics.add(ExchangeMode.physical(group, each.topic())));
+        List<String> topics =
+                new ArrayList<>(topology.unwrap(ProcessorTopology.class).sourceTopics());
+        topology.unwrap(ProcessorTopology.class)
+                .repartitions()
+                .forEach(each -> topics.add(ExchangeMode.physical(group, each.topic())));
         await().atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(30))
                 .until(() -> {

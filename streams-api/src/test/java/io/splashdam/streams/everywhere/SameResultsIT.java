@@ -14,6 +14,7 @@ import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.everywhere.Shop.Order;
 import io.splashdam.streams.everywhere.Shop.Payment;
@@ -403,7 +404,7 @@ class SameResultsIT {
 
     private static boolean hasTasks(KafkaStreams app) {
         return app.state() == KafkaStreams.State.RUNNING
-                && (app.internals().started().activeServer() != null
+                && (app.unwrap(Lifecycle.class).started().activeServer() != null
                         || app.metadataForLocalThreads().stream()
                                 .anyMatch(thread -> !thread.activeTasks().isEmpty()));
     }

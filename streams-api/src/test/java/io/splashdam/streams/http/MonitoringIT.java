@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.streams.KafkaStreams;
@@ -16,6 +17,8 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
@@ -171,7 +174,7 @@ class MonitoringIT {
     }
 
     private InstanceReport report() {
-        return ((ConsoleHost) Embedded.on(splashdam).host())
+        return ((ConsoleHost) Embedded.on(splashdam).unwrap(LogClient.class).host())
                 .site()
                 .instanceReports()
                 .get(0);
@@ -249,7 +252,7 @@ class MonitoringIT {
         app.start();
         blocked.get();
 
-        StuckFunctions stuck = app.internals().stuckFunctions();
+        StuckFunctions stuck = app.unwrap(Lifecycle.class).stuckFunctions();
         stuck.check(System.nanoTime());
         long nowNs = System.nanoTime();
         for (int seconds : new int[] {1000, 1001, 1999, 3000}) {
@@ -412,7 +415,7 @@ class MonitoringIT {
     }
 
     private String get(String path, int status) throws Exception {
-        return get("http://127.0.0.1:" + splashdam.broker().console().port(), path, status);
+        return get("http://127.0.0.1:" + Broker.of(splashdam).console().port(), path, status);
     }
 
     private static String get(String server, String path, int status) throws Exception {

@@ -4,6 +4,7 @@ import static io.splashdam.broker.access.SecurityFixtures.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.record.BatchBuilder;
@@ -75,9 +76,9 @@ class SecuredHttpIT {
                 "ssl.keystore.location",
                 Files.writeString(directory.resolve("node.pem"), pem).toString()));
         splashdam = Splashdam.inMemory(settings);
-        List.of("app", "alice", "monitor").forEach(user -> SecurityFixtures.addUser(splashdam.broker(), user));
+        List.of("app", "alice", "monitor").forEach(user -> SecurityFixtures.addUser(Broker.of(splashdam), user));
         SecurityFixtures.addAcls(
-                splashdam.broker(),
+                Broker.of(splashdam),
                 "ALLOW alice READ GROUP app",
                 "ALLOW monitor DESCRIBE CLUSTER",
                 "ALLOW monitor DESCRIBE GROUP *");
@@ -102,14 +103,15 @@ class SecuredHttpIT {
     @ParameterizedTest
     @ValueSource(strings = {"http", "https"})
     void metricsRequireDescribeOnTheCluster(String scheme) throws Exception {
-        String console = scheme + "://127.0.0.1:" + splashdam.broker().console().port();
+        String console =
+                scheme + "://127.0.0.1:" + Broker.of(splashdam).console().port();
         assertOnlyAdmits(console + "/metrics", "monitor", "alice");
         assertThat(get(console + "/health", null).statusCode()).isEqualTo(200);
     }
 
     @Test
     void embeddedApplicationUsesTheCertificateOfItsBroker() throws Exception {
-        try (var app = app(Embedded.on(splashdam));
+        try (var app = app(Embedded.on(splashdam).unwrap(LogClient.class));
                 var server = StateServer.start(app, "0.0.0.0:0")) {
             String at = "://127.0.0.1:" + server.address().getPort();
             assertOnlyAdmits("https" + at + "/", "alice", "monitor");
@@ -122,8 +124,8 @@ class SecuredHttpIT {
     @Test
     void consoleShowsAnApplicationOnlyToTheReadersOfItsGroup() throws Exception {
         List.of("in", "out").forEach(topic -> splashdam.client().createTopicIfAbsent(topic, 1, Map.of()));
-        String console = "http://127.0.0.1:" + splashdam.broker().console().port();
-        try (var app = app(Embedded.on(splashdam))) {
+        String console = "http://127.0.0.1:" + Broker.of(splashdam).console().port();
+        try (var app = app(Embedded.on(splashdam).unwrap(LogClient.class))) {
             app.start();
             assertOnlyAdmits(console + "/topology", "alice", "monitor");
             assertOnlyAdmits(console + "/applications/app", "alice", "monitor");
@@ -150,7 +152,7 @@ class SecuredHttpIT {
     void applicationWithTheDocumentedAclsServesItsState(ExchangeMode exchange, @TempDir Path state) throws Exception {
         String id = exchange.name();
         SecurityFixtures.addAcls(
-                splashdam.broker(),
+                Broker.of(splashdam),
                 "ALLOW app READ TOPIC words",
                 "ALLOW app ALL TOPIC " + id + "-*",
                 "ALLOW app ALL GROUP " + id,
@@ -159,8 +161,8 @@ class SecuredHttpIT {
         splashdam.client().createTopicIfAbsent("words", 1, Map.of());
         var batch = new BatchBuilder();
         batch.begin(ByteBuffer.allocate(256));
-        batch.append(splashdam.broker().clock().millis(), null, id.getBytes(StandardCharsets.UTF_8));
-        splashdam.client().append("words", 0, batch.build());
+        batch.append(Broker.of(splashdam).clock().millis(), null, id.getBytes(StandardCharsets.UTF_8));
+        Broker.of(splashdam).client().append("words", 0, batch.build());
         var builder = new StreamsBuilder();
         builder.stream("words").groupBy((key, word) -> word).count(Materialized.as("counts"));
         var config = StreamsConfig.of(id)

@@ -3,6 +3,7 @@ package io.splashdam.streams.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.KafkaStreams;
@@ -121,7 +122,7 @@ class SharedStateIT {
             BatchBuilder batch = new BatchBuilder(1 << 10);
             batch.begin(ByteBuffer.allocate(1 << 10));
             batch.append(1L, bytes, ("v" + key).getBytes(StandardCharsets.UTF_8));
-            splashdam
+            Broker.of(splashdam)
                     .client()
                     .append("rows", PartitionHash.partition(bytes, 0, bytes.length, PARTITIONS), batch.build());
         }

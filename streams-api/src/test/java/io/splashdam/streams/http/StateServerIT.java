@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.KafkaStreams;
@@ -54,7 +55,7 @@ class StateServerIT {
             for (int i = partition; i < 250; i += 3) {
                 batch.append(1L, bytes("sensor " + i % 50), bytes(String.valueOf(i)));
             }
-            splashdam.client().append("readings", partition, batch.build());
+            Broker.of(splashdam).client().append("readings", partition, batch.build());
         }
         StreamsBuilder builder = new StreamsBuilder();
         KGroupedStream<String, String> readings = builder.stream(
@@ -120,7 +121,7 @@ class StateServerIT {
         for (int i = 0; i < 6; i++) {
             batch.begin(ByteBuffer.allocate(1024));
             batch.append(1L, bytes("picture " + i), bytes("x".repeat(300_000)));
-            splashdam.client().append("pictures", 0, batch.build());
+            Broker.of(splashdam).client().append("pictures", 0, batch.build());
         }
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("pictures", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("pictures"));

@@ -8,6 +8,7 @@ import io.splashdam.broker.graph.LayeredLayout.Point;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.Branched;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
@@ -98,7 +99,7 @@ class TopologyPictureTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void nothingOverlapsAndEveryLineLeadsDown(long seed) {
-        LayeredLayout layeredLayout = Svg.layout(Diagram.of(random(seed)));
+        LayeredLayout layeredLayout = Svg.layout(Diagram.of(random(seed).unwrap(ProcessorTopology.class)));
 
         assertThat(layeredLayout.boxes()).hasSizeGreaterThan(30);
         for (Point one : layeredLayout.boxes()) {
@@ -121,7 +122,8 @@ class TopologyPictureTest {
 
     @Test
     void everyTopicOperatorAndStoreIsInTheSvg() throws Exception {
-        String svg = TopologyPicture.of(orders()).toSvg();
+        String svg =
+                TopologyPicture.of(orders().unwrap(ProcessorTopology.class)).toSvg();
 
         Document document = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
@@ -145,7 +147,9 @@ class TopologyPictureTest {
                                 .withValueSerde(Serdes.String()))
                 .count(Materialized.as("counts"));
 
-        assertThat(TopologyPicture.of(builder.build()).toMermaid()).isEqualTo("""
+        assertThat(TopologyPicture.of(builder.build().unwrap(ProcessorTopology.class))
+                        .toMermaid())
+                .isEqualTo("""
             flowchart TD
               n4[/"repartition<br/><small>by-value</small>"/]
               n5(["in"])
@@ -170,7 +174,7 @@ class TopologyPictureTest {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("circle", TEXT).filter((k, v) -> v != null).to("circle", AS_TEXT);
 
-        Diagram diagram = Diagram.of(builder.build());
+        Diagram diagram = Diagram.of(builder.build().unwrap(ProcessorTopology.class));
 
         assertThat(diagram.boxes()).extracting(Diagram.Box::label).containsExactly("filter 1", "circle", "circle");
         assertThat(diagram.lines()).containsExactly(new LayeredLayout.Line(0, 1), new LayeredLayout.Line(2, 0));

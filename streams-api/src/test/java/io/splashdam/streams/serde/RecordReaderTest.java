@@ -11,6 +11,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.serde.RoundTripTest.Nested;
 import io.splashdam.streams.serde.RoundTripTest.Primitives;
 import io.splashdam.streams.serde.RoundTripTest.Scalars;
@@ -155,7 +156,7 @@ class RecordReaderTest {
 
     private static Object result(JsonSerde<?> serde, String json) {
         try {
-            return serde.deserialize(("[" + json + "]").getBytes(ISO_8859_1), 1, json.length());
+            return Codecs.forStore(serde, "").deserialize(("[" + json + "]").getBytes(ISO_8859_1), 1, json.length());
         } catch (RuntimeException e) {
             return e.toString();
         }

@@ -11,6 +11,8 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.RecordComponent;
@@ -88,11 +90,11 @@ class RoundTripTest {
     @SuppressWarnings("unchecked")
     private static <T> void expectRoundTrips(Class<T> type, RandomValues values, String run) {
         JsonSerde<T> serde = JsonSerde.of(type);
-        assertThat(serde.whyConverted()).as(run).isNull();
+        assertThat(codec(serde).whyConverted()).as(run).isNull();
         int rounds = Integer.getInteger("rounds", 300);
         List<Object> kept = Stream.generate(() -> values.of(type))
                 .limit(rounds)
-                .filter(serde::canKeep)
+                .filter(codec(serde)::canKeep)
                 .toList();
         assertThat(kept).as(run).hasSizeGreaterThan(rounds / 5);
         for (Object value : kept) {
@@ -101,7 +103,7 @@ class RoundTripTest {
                     .as(run)
                     .isEqualTo(value);
         }
-        assertThat(serde.canKeep(new Object())).isFalse();
+        assertThat(codec(serde).canKeep(new Object())).isFalse();
     }
 
     enum Ambiguous {
@@ -135,9 +137,9 @@ class RoundTripTest {
         converted(Dated.class, "month of Dated has the type YearMonth, which JSON may not preserve");
         converted(Coded.class, "which is read as another constant");
         converted(StringBuilder.class, "the value has the type StringBuilder");
-        assertThat(JsonSerde.of(Single.class, JsonSerde.newMapper()).whyConverted())
+        assertThat(codec(JsonSerde.of(Single.class, JsonSerde.newMapper())).whyConverted())
                 .contains("mapper");
-        assertThat(JsonSerde.of(Single.class, JsonSerde.newMapper()).canKeep(new Single("")))
+        assertThat(codec(JsonSerde.of(Single.class, JsonSerde.newMapper())).canKeep(new Single("")))
                 .isFalse();
     }
 
@@ -234,10 +236,14 @@ class RoundTripTest {
     }
 
     private static boolean canKeep(Object value) {
-        return JsonSerde.of(value.getClass()).canKeep(value);
+        return codec(JsonSerde.of(value.getClass())).canKeep(value);
     }
 
     private static void converted(Class<?> type, String reason) {
-        assertThat(JsonSerde.of(type).whyConverted()).contains(reason);
+        assertThat(codec(JsonSerde.of(type)).whyConverted()).contains(reason);
+    }
+
+    private static <T> Codec<T> codec(JsonSerde<T> serde) {
+        return Codecs.forStore(serde, "");
     }
 }

@@ -18,6 +18,6 @@ public final class ArrivalDriver {
     /** Returns a driver without caches. */
     public static TopologyTestDriver of(Topology topology, ExceptionHandlers handlers) {
         var config = new EngineConfig("test", SERDES, OffsetReset.EARLIEST, 0, Long.MAX_VALUE);
-        return new TopologyTestDriver(topology, config.withHandlers(handlers), null, 0);
+        return new TopologyTestDriver(topology.processors(), config.withHandlers(handlers), null, 0);
     }
 }

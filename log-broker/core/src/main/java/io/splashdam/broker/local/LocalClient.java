@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * minutes during a failover. An append completes when all in-sync replicas have it, and a retry does not duplicate it.
  * Its batches are appended one by one. {@link #transactional} and {@link #appendAll} are only for a single node.
  */
-public final class LocalClient {
+public final class LocalClient implements TopicAdmin {
     private final Supplier<ClusterImage> image;
     private final Partitions partitions;
     private final Ring ring;
@@ -73,11 +73,7 @@ public final class LocalClient {
         this.groupOffsets = cluster == null ? groupOffsets : cluster;
     }
 
-    /**
-     * Creates a topic.
-     *
-     * @throws LocalException if the topic exists, or if its name, number of partitions or settings are invalid
-     */
+    @Override
     public void createTopic(String topic, int partitionCount, Map<String, String> configs) {
         Outcome outcome = tryCreate(topic, partitionCount, configs);
         if (!outcome.isDone()) {
@@ -85,7 +81,7 @@ public final class LocalClient {
         }
     }
 
-    /** Creates a topic if it does not exist. Returns true if this call created it. */
+    @Override
     public boolean createTopicIfAbsent(String topic, int partitionCount, Map<String, String> configs) {
         if (partitionCount(topic) > 0) {
             return false;
@@ -108,11 +104,7 @@ public final class LocalClient {
                 .join();
     }
 
-    /**
-     * Adds partitions to a topic unless it has that many.
-     *
-     * @throws LocalException if the topic does not exist or may not grow
-     */
+    @Override
     public void growTopic(String topic, int partitionCount) {
         if (partitionCount(topic) >= partitionCount) {
             return;
@@ -127,11 +119,7 @@ public final class LocalClient {
         }
     }
 
-    /**
-     * Deletes a topic with all its records.
-     *
-     * @throws LocalException if the topic does not exist or may not be deleted
-     */
+    @Override
     public void deleteTopic(String topic) {
         Outcome outcome = topics.delete(topic).join();
         if (!outcome.isDone()) {
@@ -169,7 +157,7 @@ public final class LocalClient {
         return cluster == null ? null : cluster.requests();
     }
 
-    /** Returns the number of partitions of the topic, or -1 if the topic does not exist. */
+    @Override
     public int partitionCount(String topic) {
         TopicImage found = image.get().topic(topic);
         return found == null ? -1 : found.partitions();
@@ -332,7 +320,7 @@ public final class LocalClient {
         return new LocalReader(partition(topic, partition), fromOffset, IsolationLevel.READ_COMMITTED);
     }
 
-    /** Returns the log start offset of a partition: the first offset that can be read. */
+    @Override
     public long beginningOffset(String topic, int partition) {
         return cluster == null
                 ? partition(topic, partition).startOffset()
@@ -364,7 +352,7 @@ public final class LocalClient {
         }
     }
 
-    /** Returns the last stable offset of a partition: the end of what a {@code read_committed} reader can read. */
+    @Override
     public long endOffset(String topic, int partition) {
         return readableEnd(topic, partition, IsolationLevel.READ_COMMITTED);
     }

@@ -2,6 +2,7 @@ package io.splashdam.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.backup.Backup;
 import io.splashdam.broker.backup.Restore;
@@ -28,15 +29,15 @@ class SecurityMetadataIT {
     void usersAclsAndQuotasSurviveARestart(boolean isCompacted, @TempDir Path data) throws IOException {
         SecurityImage expected;
         try (var first = Splashdam.open(data, SETTINGS)) {
-            expected = SecurityFixtures.changeEverything(first.broker());
+            expected = SecurityFixtures.changeEverything(Broker.of(first));
             if (isCompacted) {
-                SecurityFixtures.addAcls(first.broker(), "ALLOW filler READ GROUP " + "g".repeat(600_000));
-                SecurityFixtures.removeAcls(first.broker(), "filler");
+                SecurityFixtures.addAcls(Broker.of(first), "ALLOW filler READ GROUP " + "g".repeat(600_000));
+                SecurityFixtures.removeAcls(Broker.of(first), "filler");
             }
         }
         assertThat(Files.size(data.resolve("metadata/metadata.log"))).isLessThan(10_000);
         try (var second = Splashdam.open(data, SETTINGS)) {
-            assertThat(second.broker().image().security()).isEqualTo(expected);
+            assertThat(Broker.of(second).image().security()).isEqualTo(expected);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -59,7 +60,7 @@ class LocalTransactionalProducerIT {
     }
 
     private static LocalClient withTopics(Splashdam splashdam) {
-        LocalClient client = splashdam.client();
+        LocalClient client = Broker.of(splashdam).client();
         client.createTopicIfAbsent("in", 1, Map.of());
         client.createTopicIfAbsent("out", 2, Map.of());
         client.createTopicIfAbsent("fast", 1, Map.of("durability", "os"));
@@ -78,7 +79,7 @@ class LocalTransactionalProducerIT {
 
     /** Waits for the coordinator, which loads its state in the background after a restart. */
     private static Transaction state(Splashdam splashdam, String id) {
-        var coordinator = splashdam.broker().transactions();
+        var coordinator = Broker.of(splashdam).transactions();
         var described = await().pollDelay(Duration.ZERO)
                 .until(
                         () -> coordinator.describe(id).toCompletableFuture().join(),
@@ -112,7 +113,7 @@ class LocalTransactionalProducerIT {
             }
         }
         try (Splashdam splashdam = Splashdam.open(directory)) {
-            LocalClient client = splashdam.client();
+            LocalClient client = Broker.of(splashdam).client();
             assertThat(read(client, "out", 0)).containsExactly("a", "b", "e", "f");
             assertThat(read(client, "out", 1)).containsExactly("before", "c");
             assertThat(read(client, "fast", 0)).containsExactly("d");
@@ -169,8 +170,7 @@ class LocalTransactionalProducerIT {
             LocalTransactionalProducer zombie = client.transactional("id");
             zombie.begin();
             zombie.append("out", 0, batch("zombie"));
-            splashdam
-                    .broker()
+            Broker.of(splashdam)
                     .transactions()
                     .initProducer(new InitProducerRequest("id", 60_000, -1, (short) -1))
                     .toCompletableFuture()
@@ -258,11 +258,11 @@ class LocalTransactionalProducerIT {
             LocalClient client = withTopics(splashdam);
             LocalTransactionalProducer transactions = client.transactional("id");
             commit(transactions, 1);
-            long before = splashdam.broker().directory().journal().lastSequence();
+            long before = Broker.of(splashdam).directory().journal().lastSequence();
             for (int i = 0; i < 10; i++) {
                 commit(transactions, i);
             }
-            assertThat(splashdam.broker().directory().journal().lastSequence() - before)
+            assertThat(Broker.of(splashdam).directory().journal().lastSequence() - before)
                     .isEqualTo(10);
         }
     }

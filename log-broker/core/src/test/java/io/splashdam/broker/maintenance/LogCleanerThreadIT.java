@@ -3,6 +3,7 @@ package io.splashdam.broker.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -32,7 +33,7 @@ class LogCleanerThreadIT {
         TopicPartition partition = new TopicPartition("t", 0);
         try (Splashdam splashdam = Splashdam.open(directory, settings)) {
             splashdam.client().createTopic("t", 1, Map.of());
-            GroupOffsets offsets = splashdam.client().groupOffsets();
+            GroupOffsets offsets = Broker.of(splashdam).client().groupOffsets();
             CompletableFuture<?>[] last = new CompletableFuture<?>[GROUPS];
             for (int i = 0; i < COMMITS; i++) {
                 last[i % GROUPS] = offsets.commit("group-" + i % GROUPS, Map.of(partition, (long) i));
@@ -42,7 +43,7 @@ class LogCleanerThreadIT {
         }
         try (Splashdam splashdam = Splashdam.open(directory, settings)) {
             for (int group = 0; group < GROUPS; group++) {
-                Map<TopicPartition, Long> committed = splashdam
+                Map<TopicPartition, Long> committed = Broker.of(splashdam)
                         .client()
                         .groupOffsets()
                         .committed("group-" + group)
@@ -55,11 +56,10 @@ class LogCleanerThreadIT {
     }
 
     private static PartitionLog offsetsLog(Splashdam splashdam) {
-        return splashdam
-                .broker()
+        return Broker.of(splashdam)
                 .directory()
                 .log(
-                        splashdam
+                        Broker.of(splashdam)
                                 .client()
                                 .cluster()
                                 .topic(ClusterImage.OFFSETS_TOPIC)

@@ -17,7 +17,7 @@ class MaintenanceTest {
     @Test
     void eachPartitionIsMaintainedOnceIfThereAreMoreThanTheRingHasSlots(@TempDir Path directory) {
         try (Splashdam splashdam = Splashdam.open(directory, Map.of("ring.slots", "4", "journal.bytes", "8mb"))) {
-            Broker broker = splashdam.broker();
+            Broker broker = Broker.of(splashdam);
             splashdam.client().createTopic("wide", 20, Map.of());
             var maintained = new AtomicInteger();
             var maintenance = new Maintenance(

@@ -52,7 +52,7 @@ class SingleNodeConversionIT {
         ClusterImage before;
         long producerId;
         try (Splashdam node = cluster.startSingleNode()) {
-            Broker single = node.broker();
+            Broker single = Broker.of(node);
             single.client().createTopic("t", 2, Map.of("durability", "os", "retention.ms", "1d"));
             single.brokers()
                     .replaceConfigs("", Map.of("message.max.bytes", "5000"), false)

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +88,7 @@ class RequestEventsIT {
             String bootstrap = splashdam.listen(0);
             splashdam.client().createTopic("lines", 1, Map.of());
             CountDownLatch held = new CountDownLatch(1);
-            Thread holding = new Thread(() -> splashdam.broker().ring().tryRun(nowMs -> hold(splashdam, held)));
+            Thread holding = new Thread(() -> Broker.of(splashdam).ring().tryRun(nowMs -> hold(splashdam, held)));
             holding.start();
             held.await();
 
@@ -135,7 +136,7 @@ class RequestEventsIT {
         held.countDown();
         String waits = "kafka_server_delayedoperationpurgatory_purgatorysize{delayedoperation=\"Produce\"} 1";
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> splashdam.broker().metrics().page().contains(waits));
+                .until(() -> Broker.of(splashdam).metrics().page().contains(waits));
         await().pollDelay(Duration.ofMillis(50)).until(() -> true);
     }
 

@@ -2,6 +2,7 @@ package io.splashdam.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +48,7 @@ class ConsoleIT {
                         "4",
                         "journal.bytes",
                         "1mb"));
-        port = splashdam.broker().console().port();
+        port = Broker.of(splashdam).console().port();
     }
 
     @AfterEach
@@ -68,7 +69,7 @@ class ConsoleIT {
 
     @Test
     void failedFlushNeedsARestart() throws Exception {
-        splashdam.broker().directory().fail(new IOException("Input/output \"error\""));
+        Broker.of(splashdam).directory().fail(new IOException("Input/output \"error\""));
 
         HttpResponse<String> health = get("/health");
 

@@ -3,6 +3,7 @@ package io.splashdam.server.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.io.IOException;
 import java.net.URI;
@@ -294,7 +295,8 @@ class OperationsPageIT {
     }
 
     private String text() throws IOException, InterruptedException {
-        URI page = URI.create("http://127.0.0.1:" + splashdam.broker().console().port() + "/metrics");
+        URI page =
+                URI.create("http://127.0.0.1:" + Broker.of(splashdam).console().port() + "/metrics");
         return HttpClient.newHttpClient()
                 .send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofString())
                 .body();

@@ -2,6 +2,7 @@ package io.splashdam.server.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.ListenerFactory;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.controller.Topics.NewTopic;
@@ -61,11 +62,11 @@ final class FuzzRun implements AutoCloseable {
     FuzzRun(Path directory) throws Exception {
         this.directory = directory;
         splashdam = Splashdam.open(directory, SETTINGS);
-        listener = splashdam.broker().listen("127.0.0.1", 0);
+        listener = Broker.of(splashdam).listen("127.0.0.1", 0);
         splashdam
                 .client()
                 .createTopicIfAbsent(Bystander.TOPIC, 1, Map.of("retention.ms", "-1", "retention.bytes", "-1"));
-        UUID id = splashdam.broker().image().topic(Bystander.TOPIC).id();
+        UUID id = Broker.of(splashdam).image().topic(Bystander.TOPIC).id();
         memory = new Memory(new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()));
         bystander = new Bystander("127.0.0.1:" + listener.port());
         bystander.step();
@@ -133,7 +134,7 @@ final class FuzzRun implements AutoCloseable {
 
     /** Creates the same topics for each round, and deletes those that the attackers created. */
     private void makeTopics() throws Exception {
-        var topics = splashdam.broker().topics();
+        var topics = Broker.of(splashdam).topics();
         for (var topic : topics.list()) {
             if (!topic.isInternal() && !topic.name().equals(Bystander.TOPIC)) {
                 topics.delete(topic.name()).get();
@@ -165,8 +166,8 @@ final class FuzzRun implements AutoCloseable {
         bystander.close();
         splashdam.close();
         try (Splashdam again = Splashdam.open(directory, SETTINGS)) {
-            assertThat(again.broker().recoveryReport().isClean()).isTrue();
-            assertThat(again.broker().recoveryReport().strayDirectories()).isEmpty();
+            assertThat(Broker.of(again).recoveryReport().isClean()).isTrue();
+            assertThat(Broker.of(again).recoveryReport().strayDirectories()).isEmpty();
             assertThat(again.client().endOffset(Bystander.TOPIC, 0)).isEqualTo(records);
         }
         assertThat(log.found()).isNull();

@@ -2,6 +2,7 @@ package io.splashdam.server.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.process.JavaCommand;
@@ -70,7 +71,7 @@ public final class HostileRun implements AutoCloseable {
         splashdam.client().createTopic(HostileClient.CONVERTING_TOPIC, 1, Map.of("compression.type", "uncompressed"));
         for (String type : List.of("TOPIC", "GROUP", "TRANSACTIONAL_ID")) {
             SecurityFixtures.addAcls(
-                    splashdam.broker(),
+                    Broker.of(splashdam),
                     "ALLOW alice ALL " + type + " alice*",
                     "ALLOW eve ALL " + type + " " + HostileState.PREFIX + "*",
                     "ALLOW eve READ " + type + " eve*",

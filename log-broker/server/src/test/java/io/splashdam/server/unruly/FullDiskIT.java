@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.io.IOException;
 import java.net.URI;
@@ -142,7 +143,7 @@ class FullDiskIT {
                 return true;
             });
             sendAll(producer, 40);
-            assertThat(splashdam.broker().directory().isFailed()).isFalse();
+            assertThat(Broker.of(splashdam).directory().isFailed()).isFalse();
         }
     }
 
@@ -164,7 +165,7 @@ class FullDiskIT {
                         .get(30, TimeUnit.SECONDS);
 
                 await().atMost(Duration.ofSeconds(30))
-                        .until(() -> splashdam.broker().status().isReady());
+                        .until(() -> Broker.of(splashdam).status().isReady());
                 send(producer);
             }
         }
@@ -190,7 +191,7 @@ class FullDiskIT {
 
     private static HttpResponse<String> page(Splashdam splashdam, String path) throws Exception {
         URI address =
-                URI.create("http://127.0.0.1:" + splashdam.broker().console().port() + path);
+                URI.create("http://127.0.0.1:" + Broker.of(splashdam).console().port() + path);
         return HttpClient.newHttpClient().send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.perf.embedded.streams;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.measure.ProcessFigures;
@@ -38,7 +39,7 @@ public final class EmbeddedEngine implements AutoCloseable {
 
     /** Returns the topics of the broker. */
     public TopicAccess topics() {
-        return new EmbeddedTopicAccess(splashdam.client());
+        return new EmbeddedTopicAccess(Broker.of(splashdam).client());
     }
 
     /** Returns a host whose resource usage is that of this process, including the broker and the driver. */

@@ -1,5 +1,6 @@
 package io.splashdam.perf.embedded.streams;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.perf.measure.ProcessFigures;
@@ -46,7 +47,7 @@ final class RestartedProgram {
     private final LastCounts counts = new LastCounts();
 
     private RestartedProgram(Splashdam splashdam, StreamsConfig config) {
-        this.client = splashdam.client();
+        this.client = Broker.of(splashdam).client();
         this.app = new KafkaStreams(Workload.COUNT.topology(List.of(INPUT), OUTPUT), config, Embedded.on(splashdam));
         app.setGlobalStateRestoreListener(new StateRestoreListener() {
             @Override

@@ -1,5 +1,6 @@
 package io.splashdam.perf.embedded.streams;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchView;
@@ -57,7 +58,7 @@ public final class SteppedApplication implements AutoCloseable {
         splashdam.client().createTopic(INPUT, PARTITIONS, Map.of("retention.ms", "-1"));
         splashdam.client().createTopic(OUTPUT, PARTITIONS, Map.of("retention.ms", "-1"));
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            readers.add(splashdam.client().reader(OUTPUT, partition, 0));
+            readers.add(Broker.of(splashdam).client().reader(OUTPUT, partition, 0));
         }
         var builder = new StreamsBuilder();
         topology.apply(builder.stream(INPUT, Consumed.with(Serdes.ByteArray(), Serdes.Long())))
@@ -79,7 +80,7 @@ public final class SteppedApplication implements AutoCloseable {
     /** Appends inputs while the application is paused. Then measures until the output has accounted for them. */
     public Step process(long records) throws LoadFailure {
         app.pause();
-        try (var filler = new TopicFiller(splashdam.client(), INPUT)) {
+        try (var filler = new TopicFiller(Broker.of(splashdam).client(), INPUT)) {
             for (long index = inputs; index < inputs + records; index++) {
                 append(filler, index);
             }
@@ -107,7 +108,7 @@ public final class SteppedApplication implements AutoCloseable {
     }
 
     private void send(long first, long records, Pace pace) {
-        try (var filler = new TopicFiller(splashdam.client(), INPUT)) {
+        try (var filler = new TopicFiller(Broker.of(splashdam).client(), INPUT)) {
             for (long index = 0; index < records; index++) {
                 if (pace.dueNs(index, 0) > System.nanoTime()) {
                     filler.flush();

@@ -2,6 +2,7 @@ package io.splashdam.perf.compare.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.compare.Bench;
@@ -74,7 +75,7 @@ class BrokerWorkloadsIT {
     }
 
     private List<String> topics() {
-        return broker.client().cluster().topics().stream()
+        return Broker.of(broker).client().cluster().topics().stream()
                 .map(topic -> topic.name())
                 .filter(name -> !name.startsWith("__"))
                 .toList();

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock the wall clock of punctuations and commits
  * @param waitsForCluster true if the instance connects to {@code bootstrap.servers}, which need not respond yet
  * @param chosenExchange is set when the start has read the exchange of the last run
- * @param pipeline the other applications of its pipeline, which are set before the start
+ * @param pipeline the other applications of its pipeline, which are set before the start; null if it runs alone
  */
 public record InstanceContext(
         AppSettings settings,
@@ -71,7 +71,7 @@ public record InstanceContext(
                 clock,
                 true,
                 new AtomicReference<>(),
-                new AtomicReference<>(List.of()));
+                new AtomicReference<>());
     }
 
     /** Returns the context of an instance on a given log. It has built-in metrics only if its settings mention them. */
@@ -91,7 +91,7 @@ public record InstanceContext(
                 InstantSource.system(),
                 false,
                 new AtomicReference<>(),
-                new AtomicReference<>(List.of()));
+                new AtomicReference<>());
     }
 
     /**
@@ -133,6 +133,16 @@ public record InstanceContext(
                 && (chosenExchange.get() != null || settings.exchange().isPresent());
     }
 
+    /** Returns true if a pipeline runs the application, and therefore its connectors. */
+    boolean isInPipeline() {
+        return pipeline.get() != null;
+    }
+
+    /** Returns the other applications of the pipeline. */
+    List<Lifecycle> others() {
+        return Objects.requireNonNullElse(pipeline.get(), List.of());
+    }
+
     /** Returns the applications of the pipeline that keep the order, or none if this application does not keep it. */
     Map<OrderPlan.Application, AppSettings> members(ProcessorTopology topology, ExchangeMode exchange) {
         Map<OrderPlan.Application, AppSettings> all = new HashMap<>();
@@ -142,7 +152,7 @@ public record InstanceContext(
         all.put(
                 new OrderPlan.Application(settings.applicationId(), topology, exchange == ExchangeMode.LOCAL),
                 settings);
-        for (Lifecycle other : Objects.requireNonNull(pipeline.get())) {
+        for (Lifecycle other : others()) {
             AppSettings others = other.context().settings();
             if (others.keepsOrder(other.context().exchange(), other.topology())) {
                 all.put(

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -76,7 +75,7 @@ final class TopicWatch implements AutoCloseable {
         this.config = context.settings();
         this.logClient = context.logClient();
         this.exchange = context.exchange();
-        this.pipeline = Objects.requireNonNull(context.pipeline().get());
+        this.pipeline = context.others();
         this.separate = separate;
         this.clock = context.clock();
         this.intervalMs = config.topicCheckIntervalMs();

@@ -103,7 +103,7 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
     /** Versions, and counts with a serde of the application, are not counted in place. */
     private static OperatorFactory counting(
             AggregateStore kept, Materialized<?, ?, ?> materialized, TableRequirements demand) {
-        return materialized.shape().kind() == StoreShape.Kind.VERSIONED
+        return materialized.unwrap(StoreShape.class).kind() == StoreShape.Kind.VERSIONED
                         || !MaterializedStores.isStandardLong(kept.valueSerde())
                 ? Aggregate.of(kept, demand, () -> 0L, (key, value, count) -> count == null ? 1L : (Long) count + 1)
                 : Count.of(kept, demand);
@@ -252,8 +252,10 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
                 operator,
                 prefix,
                 MaterializedStores.logged(
-                        materialized, new StoreSpec(kept.name(), ValueLayout.TIMESTAMPED, true, materialized.shape())),
-                StoreSerdes.ofTable(keySerde(materialized), values, materialized.shape()),
+                        materialized,
+                        new StoreSpec(
+                                kept.name(), ValueLayout.TIMESTAMPED, true, materialized.unwrap(StoreShape.class))),
+                StoreSerdes.ofTable(keySerde(materialized), values, materialized.unwrap(StoreShape.class)),
                 factory);
         return new DslTable<>(
                 graph,
@@ -261,7 +263,7 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
                 keySerde(materialized),
                 values,
                 materialized.named() == null ? null : kept.name(),
-                TableOrigin.stored(kept, materialized.shape(), demand));
+                TableOrigin.stored(kept, materialized.unwrap(StoreShape.class), demand));
     }
 
     /** Adds a processor with its store, behind a repartitioning where the keys are new; answers its name. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.DslStoreFormat;
@@ -101,7 +102,7 @@ public final class MaterializedStores {
      * @throws TopologyException if it has one; the message contains the remedy
      */
     public static void withoutTtl(Materialized<?, ?, ?> how, String table, String remedy) {
-        if (how.shape().isExpiring()) {
+        if (how.unwrap(StoreShape.class).isExpiring()) {
             throw new TopologyException(table + " cannot have a time to live; " + remedy);
         }
     }

@@ -16,7 +16,8 @@ public record StoredTable(AggregateStore kept, StoreSpec spec) {
             String name, Materialized<?, ?, ?> how, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
         return new StoredTable(
                 new AggregateStore(name, keySerde, valueSerde, how.isCached()),
-                MaterializedStores.logged(how, new StoreSpec(name, ValueLayout.TIMESTAMPED, true, how.shape())));
+                MaterializedStores.logged(
+                        how, new StoreSpec(name, ValueLayout.TIMESTAMPED, true, how.unwrap(StoreShape.class))));
     }
 
     /** Returns a store for which Kafka Streams uses the default serdes, although its table has those of its input. */

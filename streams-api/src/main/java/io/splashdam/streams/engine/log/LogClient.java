@@ -4,6 +4,7 @@ import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.PushedReports;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Gives an application access to the log on which it runs, for example an embedded broker or a Kafka cluster. All
  * methods may be called by any thread.
  */
-public interface LogClient {
+public interface LogClient extends LogConnection {
     /** The default of {@code transaction.timeout.ms}, as in Kafka Streams. */
     int TRANSACTION_TIMEOUT_MS = 10_000;
 
@@ -324,6 +325,7 @@ public interface LogClient {
      * Closes the connections if no other {@linkplain #retain user} is registered. A later call of another method opens
      * them again.
      */
+    @Override
     default void close() {}
 
     /** Returns the users who may query the state of an application: those with READ on its group. */

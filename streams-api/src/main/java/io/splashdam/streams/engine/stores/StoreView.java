@@ -13,7 +13,7 @@ import io.splashdam.streams.state.TimestampedWindowStoreWithHeaders;
 import io.splashdam.streams.state.internals.StateStoreProvider;
 
 /** Implements {@link QueryableStoreType} for the interfaces of the built-in stores. Immutable. */
-public class StoreView<T> implements QueryableStoreType<T> {
+public final class StoreView<T> implements QueryableStoreType<T> {
     private final Kind kind;
 
     /** The interfaces through which a store can be queried. */
@@ -41,11 +41,6 @@ public class StoreView<T> implements QueryableStoreType<T> {
         this.kind = kind;
     }
 
-    /** Returns the interface. */
-    public Kind kind() {
-        return kind;
-    }
-
     @Override
     public boolean accepts(StateStore stateStore) {
         return kind.accepted.isInstance(stateStore)
@@ -54,11 +49,16 @@ public class StoreView<T> implements QueryableStoreType<T> {
     }
 
     @Override
+    public T create(StateStoreProvider storeProvider, String storeName) {
+        return create(this, storeProvider, storeName);
+    }
+
+    /** Returns a view of the stores that the provider has for {@code type}. */
     // The kind determines the type parameter.
     @SuppressWarnings("unchecked")
-    public T create(StateStoreProvider storeProvider, String storeName) {
+    public T create(QueryableStoreType<T> type, StateStoreProvider storeProvider, String storeName) {
         ProvidedStores stores = new ProvidedStores(
-                () -> storeProvider.stores(storeName, this), kind.form, storeProvider.defaultIsolationLevel());
+                () -> storeProvider.stores(storeName, type), kind.form, storeProvider.defaultIsolationLevel());
         if (ReadOnlyKeyValueStore.class.isAssignableFrom(kind.accepted)) {
             return (T) new ProvidedKeyValues<>(stores);
         }

@@ -9,6 +9,7 @@ import io.splashdam.streams.processor.StateRestoreCallback;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.api.RecordMetadata;
+import io.splashdam.streams.test.MockTask;
 import java.io.File;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** Initializes stores in the tests of processors. Changes are not logged, and nothing is restored. */
-record MockStoreContext(MockTask task) implements ChangelogContext {
+public record MockStoreContext(MockTask task) implements ChangelogContext {
     @Override
     public String applicationId() {
         return task.applicationId();

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * {@code io.splashdam.streams.Topology}, to which nodes can still be added. An application runs an immutable
  * {@linkplain #snapshot snapshot} of it.
  */
-public class ProcessorTopology {
+public final class ProcessorTopology {
     private final Supplier<TopologyGraph> graph;
 
     /**
@@ -28,7 +28,7 @@ public class ProcessorTopology {
      *
      * @param graph returns the current state of the graph
      */
-    protected ProcessorTopology(Supplier<TopologyGraph> graph) {
+    public ProcessorTopology(Supplier<TopologyGraph> graph) {
         this.graph = graph;
     }
 
@@ -49,7 +49,7 @@ public class ProcessorTopology {
     }
 
     /** Returns an immutable copy of the current state. */
-    public final ProcessorTopology snapshot() {
+    public ProcessorTopology snapshot() {
         return new ProcessorTopology(graph());
     }
 
@@ -57,40 +57,35 @@ public class ProcessorTopology {
      * Returns a copy in which {@code change} has replaced the sources that tasks read. Used at the start, when more is
      * known about the topics.
      */
-    public final ProcessorTopology withSources(UnaryOperator<SourceNode> change) {
+    public ProcessorTopology withSources(UnaryOperator<SourceNode> change) {
         return new ProcessorTopology(graph().withSources(change));
     }
 
     /** Returns a copy in which all nodes, except those of global stores, belong to sub-topology 0. */
-    public final ProcessorTopology merged() {
+    public ProcessorTopology merged() {
         return new ProcessorTopology(graph().merged());
     }
 
     /** Returns a copy in which {@code change} has replaced the specifications of the stores. */
-    public final ProcessorTopology withStores(UnaryOperator<StoreSpec> change) {
+    public ProcessorTopology withStores(UnaryOperator<StoreSpec> change) {
         return new ProcessorTopology(graph().withStores(change));
     }
 
     /** Returns a copy in which {@code rename} has replaced the names of the repartition topics. */
-    public final ProcessorTopology withRepartitionNames(UnaryOperator<String> rename) {
+    public ProcessorTopology withRepartitionNames(UnaryOperator<String> rename) {
         return new ProcessorTopology(graph().withRepartitionNames(rename));
     }
 
     /** Returns the connectors that must run together with this topology. */
-    public final List<ConnectorRef> connectors() {
+    public List<ConnectorRef> connectors() {
         return graph().connectors();
-    }
-
-    /** Returns a copy without connectors, for callers that run these themselves. */
-    public final ProcessorTopology withoutConnectors() {
-        return new ProcessorTopology(graph().withoutConnectors());
     }
 
     /**
      * Returns the sub-topologies that fill a global store. Each has one source, one processor and one store, and no
      * task runs it.
      */
-    public final List<SubTopology> globals() {
+    public List<SubTopology> globals() {
         return graph().globals();
     }
 
@@ -98,7 +93,7 @@ public class ProcessorTopology {
      * Returns the sub-topologies that tasks run, sorted by id. Ids that are missing belong to {@linkplain #globals
      * global stores}.
      */
-    public final List<SubTopology> subTopologies() {
+    public List<SubTopology> subTopologies() {
         return graph().subTopologies();
     }
 
@@ -106,26 +101,26 @@ public class ProcessorTopology {
      * Returns the sets of topics that must have equal numbers of partitions, in the order in which their operators were
      * added.
      */
-    public final List<Copartition> copartitions() {
+    public List<Copartition> copartitions() {
         return graph().copartitions();
     }
 
     /**
      * Returns true if a topic is a repartition topic of this topology. The name is given without the application id.
      */
-    public final boolean isRepartition(String topic) {
+    public boolean isRepartition(String topic) {
         return graph().repartitions().containsKey(topic);
     }
 
     /**
      * Returns the repartition topics. They do not exist in the log when repartitioning takes place within the process.
      */
-    public final Collection<Repartition> repartitions() {
+    public Collection<Repartition> repartitions() {
         return graph().repartitions().values();
     }
 
     /** Returns true if the values of a repartition topic contain the old and the new value of a table's row. */
-    public final boolean hasChangeValues(String topic) {
+    public boolean hasChangeValues(String topic) {
         Repartition found = graph().repartitions().get(topic);
         return found != null && found.hasChangeValues();
     }
@@ -134,34 +129,34 @@ public class ProcessorTopology {
      * Returns how messages name a node: {@code to (Pages.java:31, KSTREAM-SINK-0000000004)}. An unknown name is returned
      * as it is.
      */
-    public final String nodeLabel(String node) {
+    public String nodeLabel(String node) {
         return graph().callSites().nodeLabel(node);
     }
 
     /** Returns how messages name a store: {@code counts of count (Pages.java:30)}. An unknown name is returned as it is. */
-    public final String storeLabel(String store) {
+    public String storeLabel(String store) {
         return graph().callSites().storeLabel(store);
     }
 
     /** Returns the call that has added a node. */
-    public final Optional<CallSite> nodeCallSite(String node) {
+    public Optional<CallSite> nodeCallSite(String node) {
         return Optional.ofNullable(graph().callSites().nodes().get(node));
     }
 
     /** Returns the call that has created a store. For a table, this is the call where the store can be given a name. */
-    public final Optional<CallSite> storeCallSite(String store) {
+    public Optional<CallSite> storeCallSite(String store) {
         return Optional.ofNullable(graph().callSites().stores().get(store));
     }
 
     /** Returns true if any source has watermarks. */
-    public final boolean hasWatermarks() {
+    public boolean hasWatermarks() {
         return subTopologies().stream()
                 .flatMap(part -> part.sources().stream())
                 .anyMatch(source -> source.watermarks() != null);
     }
 
     /** Returns the names of all state stores. */
-    public final Set<String> storeNames() {
+    public Set<String> storeNames() {
         return graph().stores().keySet();
     }
 
@@ -170,7 +165,7 @@ public class ProcessorTopology {
      *
      * @throws IllegalArgumentException if there is no store with this name
      */
-    public final StoreSerdes storeSerdes(String store) {
+    public StoreSerdes storeSerdes(String store) {
         StoreSerdes found = graph().storeSerdes().get(store);
         if (found == null) {
             throw new IllegalArgumentException("There is no store " + store + "; this topology has " + storeNames()
@@ -180,7 +175,7 @@ public class ProcessorTopology {
     }
 
     /** Returns the topics that are read, without the repartition topics of this topology. */
-    public final Set<String> sourceTopics() {
+    public Set<String> sourceTopics() {
         Set<String> topics = new LinkedHashSet<>();
         for (TopologyNode topologyNode : graph().nodes().values()) {
             if (topologyNode instanceof SourceNode source) {
@@ -191,7 +186,7 @@ public class ProcessorTopology {
     }
 
     /** Returns the input topics from which stores are restored. Retention would lose their entries. */
-    public final Set<String> restoredTopics() {
+    public Set<String> restoredTopics() {
         Set<String> topics = new LinkedHashSet<>();
         globals().forEach(part -> topics.addAll(part.sources().get(0).topics()));
         subTopologies().stream()
@@ -215,7 +210,7 @@ public class ProcessorTopology {
     }
 
     /** Returns the topic that the serdes of a store receive: the source of a global store, and otherwise the changelog. */
-    public final String storeTopic(String applicationId, String store) {
+    public String storeTopic(String applicationId, String store) {
         for (SubTopology global : globals()) {
             if (global.stores().stream().anyMatch(each -> each.name().equals(store))) {
                 return global.sources().get(0).topics().get(0);
@@ -225,20 +220,20 @@ public class ProcessorTopology {
     }
 
     /** Returns the topic from which a task's store is restored: its changelog, or the input of a table. */
-    public final String changelogTopic(String applicationId, String store) {
+    public String changelogTopic(String applicationId, String store) {
         StoreSpec spec = graph().stores().get(store);
         String input = spec == null ? null : spec.sourceTopic();
         return input != null ? input : applicationId + "-" + storedName(store) + "-changelog";
     }
 
     /** Returns the name under which a store keeps its data. An unknown name is returned as it is. */
-    public final String storedName(String store) {
+    public String storedName(String store) {
         StoreSpec spec = graph().stores().get(store);
         return spec == null ? store : spec.storedName();
     }
 
     /** Returns the specification of a store or global store, if a node uses one with this name. */
-    public final Optional<StoreSpec> storeSpec(String store) {
+    public Optional<StoreSpec> storeSpec(String store) {
         return Stream.concat(subTopologies().stream(), globals().stream())
                 .flatMap(part -> part.stores().stream())
                 .filter(spec -> spec.name().equals(store))
@@ -246,7 +241,7 @@ public class ProcessorTopology {
     }
 
     /** Returns true if the values of a store have headers. */
-    public final boolean hasHeaders(String store) {
+    public boolean hasHeaders(String store) {
         return storeSpec(store).filter(spec -> spec.layout().hasHeaders()).isPresent();
     }
 }

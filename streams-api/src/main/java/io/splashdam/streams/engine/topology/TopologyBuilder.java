@@ -263,11 +263,6 @@ public final class TopologyBuilder {
         return this;
     }
 
-    /** Returns an immutable topology of everything that has been added so far. */
-    public ProcessorTopology build() {
-        return new ProcessorTopology(graph());
-    }
-
     /** Returns the graph of everything that has been added so far. */
     public TopologyGraph graph() {
         return TopologyGraph.create(

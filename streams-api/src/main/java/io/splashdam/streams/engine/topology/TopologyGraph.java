@@ -74,11 +74,6 @@ public record TopologyGraph(
                 callSites);
     }
 
-    TopologyGraph withoutConnectors() {
-        return new TopologyGraph(
-                nodes, stores, storeSerdes, repartitions, joined, subTopologies, globals, List.of(), callSites);
-    }
-
     /** Returns a copy in which {@code change} has replaced the sources that tasks read. */
     TopologyGraph withSources(UnaryOperator<SourceNode> change) {
         return withNodes(node -> node instanceof SourceNode source ? change.apply(source) : node, repartitions);

@@ -1,11 +1,11 @@
 package io.splashdam.streams.processor.api;
 
 import io.splashdam.streams.engine.testing.MockSource;
-import io.splashdam.streams.engine.testing.MockTask;
 import io.splashdam.streams.processor.Cancellable;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.Punctuator;
 import io.splashdam.streams.processor.TaskId;
+import io.splashdam.streams.test.MockTask;
 import java.io.File;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchBuilder;
@@ -252,7 +253,7 @@ class KafkaClusterIT {
             for (; i < count && batch.hasCapacityFor(20, value.length); i++) {
                 batch.append(timestampMs, ("k" + partition + "-" + i).getBytes(StandardCharsets.UTF_8), value);
             }
-            splashdam.client().append(topic, partition, batch.build());
+            Broker.of(splashdam).client().append(topic, partition, batch.build());
         }
     }
 
@@ -261,7 +262,7 @@ class KafkaClusterIT {
         BatchView view = new BatchView();
         RecordCursor cursor = new RecordCursor();
         for (int partition = 0; partition < splashdam.client().partitionCount(topic); partition++) {
-            try (LocalReader reader = splashdam.client().reader(topic, partition, 0)) {
+            try (LocalReader reader = Broker.of(splashdam).client().reader(topic, partition, 0)) {
                 while (!reader.isAtEnd()) {
                     ByteBuffer batches = reader.poll(1 << 20, 0);
                     for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {

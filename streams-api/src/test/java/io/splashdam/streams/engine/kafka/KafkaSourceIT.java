@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
@@ -137,7 +138,7 @@ class KafkaSourceIT {
         BatchBuilder batch = new BatchBuilder(1 << 10);
         batch.begin(ByteBuffer.allocate(1 << 10));
         batch.append(1L, null, new byte[] {1});
-        splashdam.client().append("in", 0, batch.build());
+        Broker.of(splashdam).client().append("in", 0, batch.build());
     }
 
     /** After an unclean leader election, the consumer knows the offset up to which its records are still valid. */

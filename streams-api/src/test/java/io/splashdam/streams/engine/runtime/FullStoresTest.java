@@ -72,7 +72,7 @@ class FullStoresTest {
         builder.<String, String>stream("in")
                 .toTable(Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("s")
                         .withLoggingDisabled());
-        ProcessorTopology topology = builder.build();
+        ProcessorTopology topology = builder.build().unwrap(ProcessorTopology.class);
         MemoryLog log = new MemoryLog(TASKS);
         var serdes = new DefaultSerdes(Serdes.String(), Serdes.String());
         var config = new EngineConfig("test", serdes, OffsetReset.EARLIEST, TASKS << 20, Long.MAX_VALUE);

@@ -54,7 +54,7 @@ class InputOrderTest implements RecordSource {
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream(TOPICS)
                 .processValues(() -> record -> onRecord(record.key(), record.timestamp()));
-        ProcessorTopology topology = builder.build();
+        ProcessorTopology topology = builder.build().unwrap(ProcessorTopology.class);
         var serdes = new DefaultSerdes(Serdes.String(), Serdes.String(), Map.of("max.task.idle.ms", maxIdleMs));
         var config = new EngineConfig("test", serdes, OffsetReset.EARLIEST, 0, Long.MAX_VALUE);
         meter = config.metrics().meter();

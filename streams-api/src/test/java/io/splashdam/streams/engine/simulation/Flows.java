@@ -225,6 +225,6 @@ final class Flows {
                 }
             }
         }
-        return builder.build().snapshot();
+        return builder.build().unwrap(ProcessorTopology.class).snapshot();
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.simulation;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
@@ -323,7 +324,7 @@ final class RandomHolds {
         pipeline.applications()
                 .put(
                         "app" + (pipeline.applications().size() + 1),
-                        builder.build().snapshot());
+                        builder.build().unwrap(ProcessorTopology.class).snapshot());
         builder = new StreamsBuilder();
     }
 

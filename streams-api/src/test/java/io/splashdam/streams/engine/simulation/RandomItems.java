@@ -20,7 +20,9 @@ final class RandomItems {
 
     /** Builds the chain with the first numbers of {@code random}. */
     static Pipeline pipeline(Random random, Item.Kind kind, int partitions) {
-        ProcessorTopology topology = ItemChain.topology(random, kind.name()).snapshot();
+        ProcessorTopology topology = ItemChain.topology(random, kind.name())
+                .unwrap(ProcessorTopology.class)
+                .snapshot();
         Pipeline pipeline = new Pipeline();
         pipeline.applications().put("app", topology);
         pipeline.description().add("a chain of " + kind + " items");

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.simulation;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.processor.TimestampExtractor;
@@ -91,7 +92,10 @@ final class RandomPipeline {
         builder.<String, String>stream(Pipeline.RAW)
                 .selectKey((key, value) -> Values.key(value, 0))
                 .to(Pipeline.TIMED);
-        pipeline.applications().put(Pipeline.LOADER, builder.build().snapshot());
+        pipeline.applications()
+                .put(
+                        Pipeline.LOADER,
+                        builder.build().unwrap(ProcessorTopology.class).snapshot());
         pipeline.inputs().put(Pipeline.RAW, Pipeline.Kind.STREAM);
         pipeline.partitions().put(Pipeline.RAW, 1 + random.nextInt(5));
         pipeline.partitions().put(Pipeline.TIMED, partitions);

@@ -57,7 +57,9 @@ class ReferenceAgainstKafkaStreamsTest {
         List<String> failures = new ArrayList<>();
         int records = 0;
         for (int seed = FIRST; seed < FIRST + Integer.getInteger("reference.seeds", defaultCount); seed++) {
-            Pipeline pipeline = pipeline(OperatorTree.topology(random(seed)).snapshot());
+            Pipeline pipeline = pipeline(OperatorTree.topology(random(seed))
+                    .unwrap(ProcessorTopology.class)
+                    .snapshot());
             List<SourceRecord> input = input(pipeline, seed);
             List<Message> expected = withoutFalseNulls(
                     runKafkaStreams(apache.topology(random(seed)), input).apply("out"));

@@ -187,7 +187,8 @@ class ReferenceTest {
 
     private static Pipeline pipeline(StreamsBuilder builder) {
         Pipeline pipeline = new Pipeline();
-        ProcessorTopology topology = builder.build().snapshot();
+        ProcessorTopology topology =
+                builder.build().unwrap(ProcessorTopology.class).snapshot();
         pipeline.applications().put("app", topology);
         List.of("orders", "prices", "own", "records", "rows")
                 .forEach(topic -> pipeline.partitions().put(topic, PARTITIONS));

@@ -9,7 +9,6 @@ import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RecordSource;
@@ -100,7 +99,7 @@ class CrashTest {
 
     /** Runs until everything is read and committed (true) or a crash (false). */
     private static boolean run(MemoryLog log, Map<TaskId, StateBackend> kept, Random random, boolean isCaching) {
-        ProcessorTopology topology = wordCount().snapshot();
+        ProcessorTopology topology = wordCount().unwrap(ProcessorTopology.class).snapshot();
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
         EngineConfig config = new EngineConfig(
                 "app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, isCaching ? 1 << 20 : 0, 1 << 20);
@@ -151,8 +150,7 @@ class CrashTest {
             TopicPartition partition = new TopicPartition("lines", (first + i) % PARTITIONS);
             long next = offsets.get(partition);
             if (next < log.records(partition).size()) {
-                TopologyTestDriver.fill(
-                        batch, partition, next, log.records(partition).get((int) next));
+                log.records(partition).get((int) next).fill(batch, partition, next);
                 engine.add(batch);
                 offsets.put(partition, next + 1);
                 return true;

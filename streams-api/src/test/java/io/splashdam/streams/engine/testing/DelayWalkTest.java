@@ -7,7 +7,6 @@ import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.engine.delay.Attempts;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.EngineConfig;
@@ -15,6 +14,7 @@ import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.Produced;
@@ -103,7 +103,7 @@ class DelayWalkTest {
 
     /** Runs until everything has gone on and is committed (true) or a crash (false). */
     private boolean run(MemoryLog log, Map<TaskId, StateBackend> kept, Random random) {
-        Topology topology = topology();
+        ProcessorTopology topology = topology().unwrap(ProcessorTopology.class);
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
         EngineConfig config = new EngineConfig("app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, 0, 1 << 20);
         TaskEngine engine = new TaskEngine(
@@ -125,7 +125,7 @@ class DelayWalkTest {
             if (to > from) {
                 var rows = batch.begin(partition, from);
                 for (long offset = from; offset < to; offset++) {
-                    TopologyTestDriver.add(rows, log.records(partition).get((int) offset), (int) (offset - from));
+                    log.records(partition).get((int) offset).addTo(rows, (int) (offset - from));
                 }
                 batch.end(to, 0);
                 engine.process(batch);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
-import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.group.GroupMemberTasks;
 import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.GroupMember;
@@ -22,6 +21,7 @@ import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
 import java.time.InstantSource;
@@ -88,7 +88,7 @@ class LostMemberIT {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
                 .to("out", Produced.with(Serdes.String(), Serdes.String()));
-        Topology topology = builder.build();
+        ProcessorTopology topology = builder.build().unwrap(ProcessorTopology.class);
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, ExchangeMode.TOPIC);
         EngineConfig config = new EngineConfig(APP, new DefaultSerdes(null, null), OffsetReset.EARLIEST, 0, 1 << 20)
                 .withExchange(ExchangeMode.TOPIC);

@@ -9,13 +9,13 @@ import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.KStream;
@@ -192,10 +192,10 @@ class TtlWalkTest {
     /** Runs until everything is read and committed (true) or a crash (false). */
     private static boolean run(MemoryLog log, Map<TaskId, StateBackend> kept, Random random) {
         Topology topology = topology();
-        TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
+        TaskPlan taskPlan = TaskPlan.of(topology.unwrap(ProcessorTopology.class), log::partitionCount);
         EngineConfig config = new EngineConfig("app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, 0, 1 << 20);
         TaskEngine engine = new TaskEngine(
-                topology,
+                topology.unwrap(ProcessorTopology.class),
                 taskPlan,
                 config,
                 log,
@@ -211,7 +211,7 @@ class TtlWalkTest {
             long to = Math.min(log.records(partition).size(), from + 1 + random.nextInt(20));
             var rows = batch.begin(partition, from);
             for (long offset = from; offset < to; offset++) {
-                TopologyTestDriver.add(rows, log.records(partition).get((int) offset), (int) (offset - from));
+                log.records(partition).get((int) offset).addTo(rows, (int) (offset - from));
             }
             batch.end(to, 0);
             engine.process(batch);

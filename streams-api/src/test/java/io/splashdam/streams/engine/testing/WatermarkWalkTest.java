@@ -8,13 +8,13 @@ import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
@@ -212,7 +212,7 @@ class WatermarkWalkTest {
             MemoryLog log,
             Map<TaskId, StateBackend> kept,
             @org.jspecify.annotations.Nullable Random random) {
-        Topology topology = topology(kind);
+        ProcessorTopology topology = topology(kind).unwrap(ProcessorTopology.class);
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
         EngineConfig config =
                 new EngineConfig("app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, 1 << 20, 1 << 20);
@@ -275,8 +275,7 @@ class WatermarkWalkTest {
                 i < count && offsets.get(partition) < log.records(partition).size();
                 i++) {
             long next = offsets.get(partition);
-            TopologyTestDriver.fill(
-                    batch, partition, next, log.records(partition).get((int) next));
+            log.records(partition).get((int) next).fill(batch, partition, next);
             engine.process(batch);
             offsets.put(partition, next + 1);
         }

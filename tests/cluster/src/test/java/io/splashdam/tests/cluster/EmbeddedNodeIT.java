@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.app.CommandRun;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -148,7 +149,7 @@ class EmbeddedNodeIT {
         try (Splashdam first =
                         node(1).quorum(quorum).set("min.insync.replicas", "1").open();
                 Splashdam second = node(2).join(first.listen(0)).open()) {
-            LocalClient client = first.client();
+            LocalClient client = Broker.of(first).client();
             second.client().createTopic("numbers", 2, Map.of());
             assertThat(client.createTopicIfAbsent("numbers", 2, Map.of())).isFalse();
             int partition =
@@ -156,7 +157,8 @@ class EmbeddedNodeIT {
             Map<TopicPartition, Long> offsets = Map.of(new TopicPartition("numbers", partition), 7L);
             // The commits are repeated until the coordinator has been elected, and the last one must win.
             CompletableFuture.allOf(LongStream.rangeClosed(0, 50)
-                            .mapToObj(i -> second.client()
+                            .mapToObj(i -> Broker.of(second)
+                                    .client()
                                     .groupOffsets()
                                     .commit("group", Map.of(new TopicPartition("numbers", partition), 57 - i)))
                             .toArray(CompletableFuture[]::new))
@@ -226,7 +228,8 @@ class EmbeddedNodeIT {
         StreamsConfig config = StreamsConfig.of("sums")
                 .with(
                         "state.dir",
-                        directory.resolve("state-" + node.client().cluster().nodeId()))
+                        directory.resolve(
+                                "state-" + Broker.of(node).client().cluster().nodeId()))
                 .with("state.flush.interval.ms", 200);
         KafkaStreams app = new KafkaStreams(
                 builder.build(),

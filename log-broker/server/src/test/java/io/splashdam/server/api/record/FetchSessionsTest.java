@@ -2,6 +2,7 @@ package io.splashdam.server.api.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.limit.Budget;
@@ -81,10 +82,9 @@ class FetchSessionsTest {
     void idlePartitionIsSkippedUntilItProgressesOrAllAreRead() {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             splashdam.client().createTopicIfAbsent("t", 1, Map.of());
-            Partition idle = splashdam
-                    .broker()
+            Partition idle = Broker.of(splashdam)
                     .partitions()
-                    .of(splashdam.broker().image().topic("t").id(), 0);
+                    .of(Broker.of(splashdam).image().topic("t").id(), 0);
             FetchSession session = open(0).session();
             BooleanSupplier park = () -> session.tryPark(partition(0, 0), idle, IsolationLevel.READ_COMMITTED);
             LongConsumer fetchAt =

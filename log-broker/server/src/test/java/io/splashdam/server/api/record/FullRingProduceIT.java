@@ -3,6 +3,7 @@ package io.splashdam.server.api.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.ring.FullRing;
 import io.splashdam.broker.ring.Ring;
@@ -34,7 +35,7 @@ class FullRingProduceIT {
         try (Splashdam splashdam = Splashdam.open(directory, Map.of("ring.slots", "4"))) {
             String bootstrap = splashdam.listen(0);
             splashdam.client().createTopic("t", 1, Map.of());
-            Ring ring = splashdam.broker().ring();
+            Ring ring = Broker.of(splashdam).ring();
             try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                             Map.of("bootstrap.servers", bootstrap, "enable.idempotence", false),
                             new StringSerializer(),
@@ -46,7 +47,7 @@ class FullRingProduceIT {
                 try (FullRing full = new FullRing(ring)) {
                     sent = producer.send(new ProducerRecord<>("t", "a"));
                     await().atMost(Duration.ofSeconds(30))
-                            .until(() -> splashdam.broker().metrics().page().contains(PENDING_PRODUCE));
+                            .until(() -> Broker.of(splashdam).metrics().page().contains(PENDING_PRODUCE));
                     // Gives an event loop that repeats the offer the time for thousands of them.
                     for (int i = 0; i < 100; i++) {
                         admin.describeCluster().nodes().get();

@@ -5,7 +5,6 @@ import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -16,6 +15,7 @@ import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.processor.TaskId;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * the next batch. With repartition topics, their order is random. Owned by the test's thread.
  */
 public final class PartitionedDriver implements AutoCloseable {
-    private final Topology topology;
+    private final ProcessorTopology topology;
     private final MemoryLog log;
     private final Random chance;
     private final GlobalStores globals;
@@ -47,13 +47,13 @@ public final class PartitionedDriver implements AutoCloseable {
     public record Piped(byte @Nullable [] key, byte @Nullable [] value, long timestampMs, List<Header> headers) {}
 
     public PartitionedDriver(
-            Topology topology,
+            Topology definition,
             DefaultSerdes serdes,
             int partitions,
             ExchangeMode exchange,
             ExceptionHandlers handlers,
             Random chance) {
-        this.topology = topology;
+        this.topology = definition.unwrap(ProcessorTopology.class);
         this.log = new MemoryLog(partitions);
         this.chance = chance;
         EngineConfig config = new EngineConfig("test", serdes, OffsetReset.EARLIEST, 0, Long.MAX_VALUE)
@@ -168,7 +168,7 @@ public final class PartitionedDriver implements AutoCloseable {
         batch.begin(partition, from);
         List<StoredRecord> records = log.recordsFrom(partition, from);
         for (int i = 0; i < records.size(); i++) {
-            TopologyTestDriver.add(batch.records(), records.get(i), i);
+            records.get(i).addTo(batch.records(), i);
         }
         batch.end(from + records.size(), 0);
     }

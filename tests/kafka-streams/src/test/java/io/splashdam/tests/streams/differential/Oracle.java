@@ -3,8 +3,8 @@ package io.splashdam.tests.streams.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.process.Soak;
-import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ public final class Oracle {
 
     /** Compares the outputs with several partitions, partition by partition. */
     private static void comparePartitions(Case of, long seed) {
-        Topology topology = new SplashdamRun(of).topology();
+        ProcessorTopology topology = new SplashdamRun(of).topology().unwrap(ProcessorTopology.class);
         if (!of.matched().isEmpty()) {
             // The driver of Kafka Streams treats several topics as one in this case.
             return;
@@ -75,7 +75,8 @@ public final class Oracle {
 
     private static void comparePartitions(Case of, long seed, ExchangeMode exchange, boolean isInterleaved) {
         SplashdamRun splashdamRun = new SplashdamRun(of);
-        List<String> topics = new ArrayList<>(splashdamRun.topology().sourceTopics());
+        List<String> topics = new ArrayList<>(
+                splashdamRun.topology().unwrap(ProcessorTopology.class).sourceTopics());
         topics.sort(null);
         Random random = new Random(seed);
         List<Inputs.Step> steps = of.inputs().steps(topics, random);
@@ -115,7 +116,8 @@ public final class Oracle {
 
     private static void compareOutputs(Case of, long seed) {
         SplashdamRun splashdamRun = new SplashdamRun(of);
-        List<String> topics = new ArrayList<>(splashdamRun.topology().sourceTopics());
+        List<String> topics = new ArrayList<>(
+                splashdamRun.topology().unwrap(ProcessorTopology.class).sourceTopics());
         topics.addAll(of.matched());
         topics.sort(null);
         List<Inputs.Step> steps = of.inputs().steps(topics, new Random(seed));

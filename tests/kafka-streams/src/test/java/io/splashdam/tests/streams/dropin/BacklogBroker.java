@@ -2,6 +2,7 @@ package io.splashdam.tests.streams.dropin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.LocalClient;
@@ -27,7 +28,7 @@ final class BacklogBroker implements AutoCloseable {
     private static final int READ_BYTES = 1 << 20;
 
     final Splashdam splashdam = Splashdam.inMemory();
-    private final LocalClient client = splashdam.client();
+    private final LocalClient client = Broker.of(splashdam).client();
     private final Set<String> consumedTopics;
     private final int batchRecords;
 

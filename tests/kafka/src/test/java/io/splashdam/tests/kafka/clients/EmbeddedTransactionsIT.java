@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.local.LocalClient;
@@ -64,7 +65,7 @@ class EmbeddedTransactionsIT {
     void open() {
         splashdam = Splashdam.open(directory);
         bootstrap = splashdam.listen(0);
-        local = splashdam.client();
+        local = Broker.of(splashdam).client();
         local.createTopicIfAbsent("t", 1, Map.of());
         local.createTopicIfAbsent("fast", 1, Map.of("durability", "os"));
     }

@@ -2,6 +2,7 @@ package io.splashdam.tests.kafka.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.config.AuthorizerConfig;
@@ -36,7 +37,7 @@ class KafkaSecurityToolsIT {
         assertThat(out.substring(out.indexOf("--list")))
                 .contains("resourceType=GROUP, name=g", "User:alice")
                 .doesNotContain("TOPIC");
-        assertThat(splashdam.broker().image().security().acls())
+        assertThat(Broker.of(splashdam).image().security().acls())
                 .containsExactly(SecurityFixtures.acl("ALLOW alice READ GROUP g*"));
     }
 

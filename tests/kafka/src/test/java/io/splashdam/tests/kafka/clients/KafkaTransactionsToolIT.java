@@ -99,7 +99,7 @@ class KafkaTransactionsToolIT {
         beginForNobody();
         assertThat(stableEnd()).isZero();
         String found = run(
-                tool("find-hanging --broker-id " + splashdam.broker().image().nodeId()
+                tool("find-hanging --broker-id " + Broker.of(splashdam).image().nodeId()
                         + " --max-transaction-timeout 1"),
                 tool("abort --topic t --partition 0 --start-offset 0"),
                 tool("find-hanging --topic t --partition 0 --max-transaction-timeout 1"));
@@ -111,7 +111,7 @@ class KafkaTransactionsToolIT {
 
     /** Starts a transaction without the coordinator, by appending directly to the ring. */
     private void beginForNobody() {
-        Broker broker = splashdam.broker();
+        Broker broker = Broker.of(splashdam);
         MemoryRecords batch = MemoryRecords.withTransactionalRecords(
                 Compression.NONE, STRANGER, (short) 0, 0, new SimpleRecord(1_600_000_000_000L, "x".getBytes()));
         CompletableFuture<ErrorCode> answer = new CompletableFuture<>();

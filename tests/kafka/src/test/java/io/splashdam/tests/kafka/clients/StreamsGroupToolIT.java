@@ -3,6 +3,7 @@ package io.splashdam.tests.kafka.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.server.RawClient;
 import java.util.List;
@@ -32,7 +33,7 @@ class StreamsGroupToolIT {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             String bootstrap = splashdam.listen(0);
             splashdam.client().createTopic("lines", 2, Map.of());
-            splashdam.broker().topics().findOrCreateOffsets().join();
+            Broker.of(splashdam).topics().findOrCreateOffsets().join();
             try (RawClient client = new RawClient(bootstrap)) {
                 await().untilAsserted(() -> assertThat(client.ask(join(), 1, StreamsGroupHeartbeatResponseData.class)
                                 .activeTasks())
@@ -61,7 +62,7 @@ class StreamsGroupToolIT {
                             "--delete --group app --delete-all-internal-topics"))
                     .containsPattern("app +lines +1 +0")
                     .contains("Successful", "Deletion of requested streams groups ('app') was successful");
-            assertThat(splashdam.broker().image().topic(CHANGELOG)).isNull();
+            assertThat(Broker.of(splashdam).image().topic(CHANGELOG)).isNull();
         }
     }
 

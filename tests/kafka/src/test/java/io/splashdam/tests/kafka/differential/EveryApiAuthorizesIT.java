@@ -2,6 +2,7 @@ package io.splashdam.tests.kafka.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -34,7 +35,7 @@ class EveryApiAuthorizesIT {
         try (var splashdam = Splashdam.inMemory(Map.of("authorizer.class.name", AuthorizerConfig.STANDARD));
                 var side = new Side(splashdam.listen(0))) {
             AccessCase.TOPICS.forEach(topic -> splashdam.client().createTopic(topic, 1, Map.of()));
-            ClusterImage before = splashdam.broker().image();
+            ClusterImage before = Broker.of(splashdam).image();
             Function<String, Uuid> ids = name -> {
                 UUID id = before.topic(name).id();
                 return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
@@ -46,8 +47,8 @@ class EveryApiAuthorizesIT {
                             side.ask(new Step("", each.version(), any -> each.request(ids), (any, response) -> {})));
                 }
             }
-            assertThat(splashdam.broker().image()).isSameAs(before);
-            assertThat(splashdam.broker().partitions().all()).allMatch(partition -> partition.endOffset() == 0);
+            assertThat(Broker.of(splashdam).image()).isSameAs(before);
+            assertThat(Broker.of(splashdam).partitions().all()).allMatch(partition -> partition.endOffset() == 0);
         }
     }
 

@@ -1,8 +1,9 @@
-package io.splashdam.streams.engine.testing;
+package io.splashdam.streams.test;
 
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.metrics.AppMetrics;
+import io.splashdam.streams.engine.testing.MockStoreContext;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.StateStoreContext;
 import io.splashdam.streams.processor.TaskId;
@@ -14,7 +15,10 @@ import java.util.Properties;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
-/** Holds what both classes {@code MockProcessorContext} have in common. Must be used by the test's thread only. */
+/**
+ * Holds what both classes {@code MockProcessorContext} have in common. Must be used by the test's thread only. Kafka
+ * Streams does not have this class.
+ */
 public abstract class MockTask implements ProcessingContext {
     private final StreamsConfig config;
     private final TaskId taskId;

@@ -1,0 +1,142 @@
+package io.splashdam.streams.serde;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.util.ClassUtil;
+import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.metrics.SerdeMeter;
+import io.splashdam.streams.engine.serde.CodecSerde;
+import java.io.IOException;
+import org.apache.kafka.common.errors.SerializationException;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link JsonSerde} for the engine. Thread-safe. */
+final class JsonCodec<T> implements CodecSerde<T> {
+    private final Class<T> type;
+    private final ObjectReader reader;
+    private final ObjectWriter writer;
+
+    /** Reads the same objects faster, but does not explain failures. Null with a mapper of the application. */
+    private final @Nullable ObjectReader quickReader;
+
+    /** Null until it is needed. Several threads may compute it, with equal results. */
+    private @Nullable RoundTrip roundTrip;
+
+    JsonCodec(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules) {
+        this.type = type;
+        this.reader = mapper.readerFor(type);
+        this.writer = mapper.writerFor(type);
+        this.quickReader = hasDefaultRules
+                ? reader.withAttribute(RecordReader.ALLOWED, true).with(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
+                : null;
+        this.roundTrip = hasDefaultRules ? null : RoundTrip.never("it has a mapper of the application");
+    }
+
+    @Override
+    public void serialize(T value, ByteSink into) {
+        SerdeMeter meter = SerdeMeter.enter();
+        try {
+            byte[] bytes = writer.writeValueAsBytes(value);
+            into.write(bytes, 0, bytes.length);
+        } catch (JsonProcessingException e) {
+            throw new SerializationException("A " + type.getName() + " cannot be written as JSON: " + reason(e), e);
+        } finally {
+            meter.exit();
+        }
+    }
+
+    @Override
+    public T deserialize(byte[] bytes, int at, int length) {
+        SerdeMeter meter = SerdeMeter.enter();
+        try {
+            return quickReader == null ? read(bytes, at, length) : readQuickly(quickReader, bytes, at, length);
+        } finally {
+            meter.exit();
+        }
+    }
+
+    private T readQuickly(ObjectReader quick, byte[] bytes, int at, int length) {
+        try {
+            return quick.readValue(bytes, at, length);
+        } catch (IOException | RuntimeException e) {
+            return read(bytes, at, length);
+        }
+    }
+
+    private T read(byte[] bytes, int at, int length) {
+        try {
+            return reader.readValue(bytes, at, length);
+        } catch (JsonProcessingException e) {
+            if (e instanceof MismatchedInputException mismatch
+                    && e.getOriginalMessage().contains("FAIL_ON_NULL_FOR_PRIMITIVES")) {
+                // Jackson's exception is left out, because it recommends a setting that would read the value as 0.
+                throw unreadable(path(e) + noValue(mismatch.getTargetType()), null);
+            }
+            throw unreadable(reason(e), e);
+        } catch (IOException e) {
+            throw unreadable(e.getMessage(), e);
+        }
+    }
+
+    /** Kafka Connect's JsonConverter writes some tombstones as the text {@code null}. */
+    @Override
+    public boolean mayBeNull(byte[] bytes, int at, int length) {
+        return length > 1 && (Character.isWhitespace(bytes[at]) || (bytes[at] == 'n' && bytes[at + 1] == 'u'));
+    }
+
+    @Override
+    public @Nullable String whyConverted() {
+        return roundTrip().obstacle();
+    }
+
+    @Override
+    public boolean canKeep(Object value) {
+        return roundTrip().test().test(value);
+    }
+
+    private RoundTrip roundTrip() {
+        RoundTrip known = roundTrip;
+        if (known == null) {
+            known = RoundTrip.of(type, JsonSerde.DEFAULT_MAPPER);
+            roundTrip = known;
+        }
+        return known;
+    }
+
+    /** Returns Jackson's message with the path of the field. */
+    private static String reason(JsonProcessingException failure) {
+        return path(failure) + failure.getOriginalMessage();
+    }
+
+    private static String noValue(@Nullable Class<?> target) {
+        Class<?> wrapper = target != null && target.isPrimitive() ? ClassUtil.wrapperType(target) : Integer.class;
+        return "a primitive field is empty or null; use a class such as " + wrapper.getSimpleName()
+                + " if it is optional";
+    }
+
+    private static String path(JsonProcessingException failure) {
+        StringBuilder path = new StringBuilder();
+        if (failure instanceof JsonMappingException mapping) {
+            for (JsonMappingException.Reference step : mapping.getPath()) {
+                path.append('/').append(step.getFieldName() != null ? step.getFieldName() : step.getIndex());
+            }
+        }
+        return path.isEmpty() ? "" : "at " + path + ": ";
+    }
+
+    private SerializationException unreadable(@Nullable String reason, @Nullable IOException cause) {
+        return new SerializationException(
+                "Expected the JSON of a " + type.getName() + ", but it cannot be read: " + reason, cause);
+    }
+
+    /** Returns a text with the full name of the class, which is the same in every run. */
+    @Override
+    public String name() {
+        return "JSON of " + type.getName();
+    }
+}
