@@ -46,6 +46,7 @@
     <module>app/shell</module>
     <module>app</module>
     <module>app/distribution</module>
+    <module>tests/api</module>
     <module>tests/kafka</module>
     <module>tests/kafka-streams</module>
     <module>tests/cluster</module>
@@ -179,6 +180,9 @@
     <flatten.version>1.8.0</flatten.version>
     <source.plugin.version>3.4.0</source.plugin.version>
     <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
+    <japicmp.version>0.27.0</japicmp.version>
+    <!-- Later versions need a newer Maven than 3.8. -->
+    <exec.plugin.version>3.6.4</exec.plugin.version>
     <gpg.plugin.version>3.2.8</gpg.plugin.version>
     <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
     <dependency.check.version>12.1.8</dependency.check.version>
@@ -490,6 +494,7 @@
               <excludeArtifacts>
                 <excludeArtifact>splashdam-parent</excludeArtifact>
                 <excludeArtifact>splashdam-log-broker</excludeArtifact>
+                <excludeArtifact>splashdam-api-tests</excludeArtifact>
                 <excludeArtifact>splashdam-kafka-tests</excludeArtifact>
                 <excludeArtifact>splashdam-kafka-streams-tests</excludeArtifact>
                 <excludeArtifact>splashdam-cluster-tests</excludeArtifact>

@@ -1,0 +1,69 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.splashdam</groupId>
+    <artifactId>splashdam-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>splashdam-api-tests</artifactId>
+  <name>Splashdam :: tests :: api</name>
+  <properties><api.stubs>${project.build.directory}/api.jar</api.stubs></properties>
+  <dependencies>
+    <!-- The artifacts with a public API, and the optional libraries in their signatures. -->
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-junit</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>${exec.plugin.version}</version>
+        <executions><execution><id>stubs</id><phase>package</phase><goals><goal>exec</goal></goals></execution></executions>
+        <configuration>
+          <executable>${java.home}/bin/java</executable>
+          <environmentVariables><PUBLIC_API>${public.api}</PUBLIC_API></environmentVariables>
+          <arguments>
+            <argument>-classpath</argument><classpath/>
+            <argument>io.splashdam.tests.api.ApiStubs</argument><argument>${api.stubs}</argument>
+          </arguments>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <configuration><environmentVariables><PUBLIC_API>${public.api}</PUBLIC_API></environmentVariables></configuration>
+      </plugin>
+    </plugins>
+  </build>
+  <profiles>
+    <profile>
+      <id>checks</id>
+      <activation><property><name>!fast</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp-maven-plugin</artifactId><version>${japicmp.version}</version>
+            <executions>
+              <!-- Maven prints the id with a failure, and the plugin has no setting for a message. -->
+              <execution><id>keep-the-API-compatible-or-see-the-README-of-this-module</id><phase>verify</phase><goals><goal>cmp</goal></goals></execution>
+            </executions>
+            <configuration>
+              <oldVersion><file><path>${project.basedir}/baseline.jar</path></file></oldVersion>
+              <newVersion><file><path>${api.stubs}</path></file></newVersion>
+              <parameter>
+                <onlyModified>true</onlyModified>
+                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+              </parameter>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>
