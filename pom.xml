@@ -483,7 +483,28 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-gpg-plugin</artifactId><version>${gpg.plugin.version}</version>
             <configuration><signer>bc</signer></configuration>
-            <executions><execution><id>sign</id><phase>verify</phase><goals><goal>sign</goal></goals></execution></executions>
+            <!-- After verify, which flattens the poms and attaches the sources. -->
+            <executions><execution><id>sign</id><phase>install</phase><goals><goal>sign</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The last module of the reactor uploads the bundle. A parallel build, even with -T1, may run it before others. -->
+                <id>complete-bundle</id>
+                <phase>install</phase>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>session.request.builderId</property>
+                      <regex>singlethreaded</regex>
+                      <regexMessage>A parallel build would upload an incomplete bundle; add -b singlethreaded.</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>org.sonatype.central</groupId><artifactId>central-publishing-maven-plugin</artifactId><version>${central.plugin.version}</version>

@@ -117,6 +117,13 @@
       <id>release</id>
       <activation><property><name>javadoc</name></property></activation>
       <build>
+        <resources>
+          <resource>
+            <directory>${maven.multiModuleProjectDirectory}</directory>
+            <includes><include>LICENSE</include><include>NOTICE</include></includes>
+            <targetPath>META-INF</targetPath>
+          </resource>
+        </resources>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId>
