@@ -46,6 +46,7 @@
     <module>app/shell</module>
     <module>app</module>
     <module>app/distribution</module>
+    <module>tests/api</module>
     <module>tests/kafka</module>
     <module>tests/kafka-streams</module>
     <module>tests/cluster</module>
@@ -57,6 +58,44 @@
   <properties>
     <!-- The only place that names the address of the project. -->
     <splashdam.url>https://github.com/splashdam/splashdam</splashdam.url>
+
+    <!-- The public API, as packages (name/*) and single classes (Name.*). The Javadoc and tests/api use this list. -->
+    <public.api>
+      io/splashdam/broker/Splashdam.*,
+      io/splashdam/broker/NodeBuilder.*,
+      io/splashdam/broker/local/TopicAdmin.*,
+      io/splashdam/broker/cluster/TopicPartition.*,
+      io/splashdam/junit/*,
+      io/splashdam/streams/*,
+      io/splashdam/streams/embedded/*,
+      io/splashdam/streams/errors/*,
+      io/splashdam/streams/kstream/*,
+      io/splashdam/streams/query/*,
+      io/splashdam/streams/processor/*,
+      io/splashdam/streams/processor/api/*,
+      io/splashdam/streams/processor/assignment/*,
+      io/splashdam/streams/processor/assignment/assignors/*,
+      io/splashdam/streams/serde/*,
+      io/splashdam/streams/state/*,
+      io/splashdam/streams/test/*,
+      io/splashdam/streams/http/StateServer.*,
+      io/splashdam/schemas/serde/*,
+      io/splashdam/connect/*,
+      io/splashdam/connect/file/*,
+      io/splashdam/connect/format/*,
+      io/splashdam/connect/http/*,
+      io/splashdam/connect/jdbc/*,
+      io/splashdam/connect/topic/*,
+      io/splashdam/connect/pipeline/Pipeline.*,
+      io/splashdam/connect/pipeline/Sinks.*,
+      io/splashdam/connect/pipeline/Sources.*,
+      io/splashdam/connect/runtime/ConnectRunner.*,
+      io/splashdam/connect/runtime/ConnectSettings.*,
+      io/splashdam/connect/runtime/ConnectorState.*,
+      io/splashdam/connect/runtime/ConnectorStatus.*
+    </public.api>
+    <!-- Maven Central requires a Javadoc jar. A published module without public API sets "package", and gets one with its README. -->
+    <readme.as.javadoc.phase>none</readme.as.javadoc.phase>
 
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -141,6 +180,9 @@
     <flatten.version>1.8.0</flatten.version>
     <source.plugin.version>3.4.0</source.plugin.version>
     <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
+    <japicmp.version>0.27.0</japicmp.version>
+    <!-- Later versions need a newer Maven than 3.8. -->
+    <exec.plugin.version>3.6.4</exec.plugin.version>
     <gpg.plugin.version>3.2.8</gpg.plugin.version>
     <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
     <dependency.check.version>12.1.8</dependency.check.version>
@@ -347,8 +389,7 @@
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
-            <!-- The engine and the internals are not part of the API. -->
-            <excludePackageNames>*.engine.*:*.internals:*.internals.*</excludePackageNames>
+            <sourceFileIncludes>${public.api}</sourceFileIncludes>
             <!-- Without links to other documentation, so that it can be built offline. -->
             <detectJavaApiLink>false</detectJavaApiLink>
             <detectOfflineLinks>false</detectOfflineLinks>
@@ -425,9 +466,45 @@
             <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
           </plugin>
           <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>readme-as-javadoc</id>
+                <phase>${readme.as.javadoc.phase}</phase>
+                <goals><goal>jar</goal></goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <classesDirectory>${project.basedir}</classesDirectory>
+                  <includes><include>README.md</include></includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-gpg-plugin</artifactId><version>${gpg.plugin.version}</version>
             <configuration><signer>bc</signer></configuration>
-            <executions><execution><id>sign</id><phase>verify</phase><goals><goal>sign</goal></goals></execution></executions>
+            <!-- After verify, which flattens the poms and attaches the sources. -->
+            <executions><execution><id>sign</id><phase>install</phase><goals><goal>sign</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The last module of the reactor uploads the bundle. A parallel build, even with -T1, may run it before others. -->
+                <id>complete-bundle</id>
+                <phase>install</phase>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>session.request.builderId</property>
+                      <regex>singlethreaded</regex>
+                      <regexMessage>A parallel build would upload an incomplete bundle; add -b singlethreaded.</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>org.sonatype.central</groupId><artifactId>central-publishing-maven-plugin</artifactId><version>${central.plugin.version}</version>
@@ -438,6 +515,7 @@
               <excludeArtifacts>
                 <excludeArtifact>splashdam-parent</excludeArtifact>
                 <excludeArtifact>splashdam-log-broker</excludeArtifact>
+                <excludeArtifact>splashdam-api-tests</excludeArtifact>
                 <excludeArtifact>splashdam-kafka-tests</excludeArtifact>
                 <excludeArtifact>splashdam-kafka-streams-tests</excludeArtifact>
                 <excludeArtifact>splashdam-cluster-tests</excludeArtifact>

@@ -117,6 +117,13 @@
       <id>release</id>
       <activation><property><name>javadoc</name></property></activation>
       <build>
+        <resources>
+          <resource>
+            <directory>${maven.multiModuleProjectDirectory}</directory>
+            <includes><include>LICENSE</include><include>NOTICE</include></includes>
+            <targetPath>META-INF</targetPath>
+          </resource>
+        </resources>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId>
@@ -150,6 +157,7 @@
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <sourcepath>${project.build.directory}/relocated-sources</sourcepath>
+              <sourceFileIncludes>org/apache/kafka/streams/**/*.java</sourceFileIncludes>
               <excludePackageNames>*.internals:*.internals.*</excludePackageNames>
               <additionalDependencies>
                 <additionalDependency><groupId>${project.groupId}</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></additionalDependency>

@@ -74,7 +74,7 @@ final class EmbeddedTransaction implements OutputTransaction {
     @Override
     public PendingCommit beginCommit(Runnable onCompletion) {
         BufferedOutputs.Finished finished = buffered.finish();
-        Embedded.removeDeleted(client, offsets);
+        EmbeddedLog.removeDeleted(client, offsets);
         CompletableFuture<long[]> result = producer == null
                 ? appendThenCommit(finished.batches())
                 : commitAtomically(producer, finished.batches());
