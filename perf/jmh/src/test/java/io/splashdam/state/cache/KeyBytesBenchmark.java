@@ -1,4 +1,4 @@
-package io.splashdam.state;
+package io.splashdam.state.cache;
 
 import io.splashdam.perf.jmh.PackedKeys;
 import io.splashdam.perf.jmh.SteadyState;

@@ -1,8 +1,12 @@
-package io.splashdam.state;
+package io.splashdam.state.store;
 
 import io.splashdam.perf.jmh.SampleText;
 import io.splashdam.perf.jmh.ScratchDirectory;
 import io.splashdam.perf.jmh.SteadyState;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.state.index.SlotList;
 import io.splashdam.state.rocksdb.RocksBackend;
 import io.splashdam.state.rocksdb.RocksMemory;
 import java.io.IOException;

@@ -1,6 +1,8 @@
-package io.splashdam.state;
+package io.splashdam.state.store;
 
 import io.splashdam.perf.jmh.SteadyState;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
 import io.splashdam.state.memory.MemoryBackend;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
