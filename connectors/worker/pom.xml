@@ -73,7 +73,8 @@
   </build>
   <profiles>
     <profile>
-      <id>licenses</id>
+      <!-- Lists the licenses of the jars. Only a fast build without packages leaves them out. -->
+      <id>dist</id>
       <activation><property><name>!fast</name></property></activation>
       <build>
         <plugins>
