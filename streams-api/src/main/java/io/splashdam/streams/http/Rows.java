@@ -78,12 +78,11 @@ record Rows(List<Map<String, Object>> rows, @Nullable String next) {
         record PageResult(StorePage page, StoreShape.Kind kind) {}
         int left = into.limit - into.rows.size();
         long leftBytes = MAX_PAGE_BYTES - into.bytes;
-        PageResult found = store.owner()
-                .ask(
-                        from.partition(),
-                        open -> new PageResult(
-                                StorePage.read(open, query, from.stored(), left, leftBytes),
-                                open.spec().shape().kind()));
+        PageResult found = store.ask(
+                from.partition(),
+                open -> new PageResult(
+                        StorePage.read(open, query, from.stored(), left, leftBytes),
+                        open.spec().shape().kind()));
         for (StorePage.Entry entry : found.page().entries()) {
             // JSON can be much larger than the bytes of a schema.
             if (into.isFull()) {

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  * curl 127.0.0.1:7070/health                            also /ready and /metrics
  * }</pre>
  *
- * <p>A response contains the current rows of this process, including updates that are not committed yet. If the
- * application runs in several processes, a request for a key of another process is redirected there (status 307, which
+ * <p>A response contains the current rows of this process, including updates that are not committed yet, unless
+ * {@code default.interactive.query.isolation.level} is {@code READ_COMMITTED}. If the application runs in several processes, a request for a key of another process is redirected there (status 307, which
  * {@code curl -L} follows). The response to a range query lists the addresses of the other processes.
  *
  * <p>If the broker requires a login, so does this server: the name and password of a user with READ on the application's

@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.stores.ProvidedKeyValues;
 import io.splashdam.streams.engine.stores.ProvidedSessions;
 import io.splashdam.streams.engine.stores.ProvidedStores;
 import io.splashdam.streams.engine.stores.ProvidedWindows;
+import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -64,7 +65,13 @@ public final class AppQueries {
     /** Returns a store of any kind with its codecs, like {@link #store}. */
     public AskedStore asked(String name) {
         long windowSizeMs = topology.storeSerdes(name).windowSizeMs();
-        return new AskedStore(name, owner(name), keyCodec(name), valueCodec(name), windowSizeMs);
+        return new AskedStore(
+                name,
+                owner(name),
+                keyCodec(name),
+                valueCodec(name),
+                windowSizeMs,
+                QuerySettings.defaultLevel(config.given()));
     }
 
     /**

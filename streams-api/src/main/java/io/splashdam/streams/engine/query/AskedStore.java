@@ -21,8 +21,16 @@ import org.apache.kafka.common.IsolationLevel;
  * them. Any thread.
  *
  * @param windowSizeMs of a store of windows; else 0
+ * @param level of the queries that choose none
  */
-public record AskedStore(String name, StoreOwner owner, Codec<?> key, Codec<?> value, long windowSizeMs) {
+public record AskedStore(
+        String name, StoreOwner owner, Codec<?> key, Codec<?> value, long windowSizeMs, IsolationLevel level) {
+    /** Runs a query on one partition, with the default isolation level. */
+    public <R> R ask(int partition, Function<RawStore, R> query) {
+        return owner.ask(
+                partition, level == IsolationLevel.READ_COMMITTED ? store -> store.readCommitted(query) : query);
+    }
+
     /** Returns the partitions of this instance. A key is looked up only in the partition of the default partitioner. */
     ProvidedStores partitions(StoreSpec spec) {
         return new ProvidedStores(
@@ -32,7 +40,7 @@ public record AskedStore(String name, StoreOwner owner, Codec<?> key, Codec<?> v
                         .toList(),
                 wanted -> List.of(view(spec, partitionOf(wanted))),
                 ValueForm.PLAIN,
-                IsolationLevel.READ_UNCOMMITTED);
+                level);
     }
 
     // The caller names the types that the topology gave the store.

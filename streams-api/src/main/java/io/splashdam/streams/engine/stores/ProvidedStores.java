@@ -126,6 +126,7 @@ public record ProvidedStores(
         private final Function<S, KeyValueIterator<K, V>> query;
         private @Nullable Object store;
         private @Nullable KeyValueIterator<K, V> current;
+        private boolean isClosed;
 
         Chain(Iterator<?> stores, Function<S, KeyValueIterator<K, V>> query) {
             this.stores = stores;
@@ -134,8 +135,8 @@ public record ProvidedStores(
 
         @Override
         public boolean hasNext() {
-            while ((current == null || !current.hasNext()) && stores.hasNext()) {
-                close();
+            while (!isClosed && (current == null || !current.hasNext()) && stores.hasNext()) {
+                closeCurrent();
                 store = stores.next();
                 current = query.apply(isolated(store));
             }
@@ -162,6 +163,11 @@ public record ProvidedStores(
 
         @Override
         public void close() {
+            isClosed = true;
+            closeCurrent();
+        }
+
+        private void closeCurrent() {
             if (current != null) {
                 current.close();
                 current = null;
