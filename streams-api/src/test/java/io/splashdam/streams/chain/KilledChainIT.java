@@ -1,7 +1,6 @@
 package io.splashdam.streams.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
@@ -77,9 +76,6 @@ class KilledChainIT {
     @Test
     @Tag("soak")
     void everyRecordCountsOnceOnApacheKafka() throws Exception {
-        assumeThat(KafkaProcess.JARS)
-                .as("Kafka's jars; -Psoak -am fetches them")
-                .matches(Files::isDirectory);
         long beginNs = System.nanoTime();
         try (KafkaProcess kafka = KafkaProcess.start(Files.createDirectories(temp.resolve("kafka")))) {
             killRounds(kafka.bootstrap(), false, ROUNDS, RECORDS);

@@ -1,7 +1,6 @@
 package io.splashdam.streams.everywhere;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
@@ -70,9 +69,6 @@ class SameEverywhereIT {
     @Tag("soak")
     void everywhereTheSame() throws Exception {
         int records = Integer.getInteger("everywhere.records", 5000);
-        assumeThat(KafkaProcess.JARS)
-                .as("Kafka's jars; -Psoak -am fetches them")
-                .matches(Files::isDirectory);
         for (String name : Topologies.ALL.keySet()) {
             String run = name + ", seed " + SEED;
             Map<String, List<String>> all = onOurBroker(name, records, false, 0, ExchangeMode.LOCAL);

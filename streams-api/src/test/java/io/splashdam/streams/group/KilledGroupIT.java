@@ -1,7 +1,6 @@
 package io.splashdam.streams.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.KafkaProcess;
@@ -62,9 +61,6 @@ class KilledGroupIT {
     @Test
     @Tag("soak")
     void manyRoundsOnApacheKafka() throws Exception {
-        assumeThat(KafkaProcess.JARS)
-                .as("Kafka's jars; -Psoak -am fetches them")
-                .matches(Files::isDirectory);
         try (KafkaProcess kafka = KafkaProcess.start(Files.createDirectories(temp.resolve("kafka")))) {
             run("kafka", kafka.bootstrap(), SIZES, ROUNDS, RATE);
         }

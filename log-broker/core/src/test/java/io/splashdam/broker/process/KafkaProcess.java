@@ -35,6 +35,9 @@ public final class KafkaProcess implements AutoCloseable {
 
     /** Formats the data directory, starts Kafka and waits until it accepts requests. */
     public static KafkaProcess start(Path directory, String... settings) throws Exception {
+        if (!Files.isDirectory(JARS)) {
+            return Programs.missing("jars of Apache Kafka, which -Psoak -am fetches,");
+        }
         int port = freePort();
         Path properties = directory.resolve("server.properties");
         List<String> lines = new ArrayList<>(List.of(

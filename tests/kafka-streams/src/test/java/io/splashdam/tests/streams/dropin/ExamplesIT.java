@@ -1,7 +1,6 @@
 package io.splashdam.tests.streams.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.KafkaProcess;
@@ -59,9 +58,6 @@ class ExamplesIT {
     @Tag("soak")
     @Test
     void allRunOnApacheKafka() throws Exception {
-        assumeThat(KafkaProcess.JARS)
-                .as("Kafka's jars; -Psoak -am fetches them")
-                .matches(Files::isDirectory);
         try (KafkaProcess kafka = KafkaProcess.start(Files.createDirectories(temp.resolve("kafka")))) {
             for (Example example : Example.values()) {
                 run(example, Library.SPLASHDAM, new Topics(kafka.bootstrap()));

@@ -1,7 +1,6 @@
 package io.splashdam.tests.streams.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
@@ -46,9 +45,6 @@ class MixedGroupIT {
 
     @Test
     void onApacheKafka() throws Exception {
-        assumeThat(KafkaProcess.JARS)
-                .as("Kafka's jars; -Psoak -am fetches them")
-                .matches(Files::isDirectory);
         try (KafkaProcess kafka = KafkaProcess.start(
                 Files.createDirectories(temp.resolve("kafka")),
                 "transaction.state.log.num.partitions=1",

@@ -1,11 +1,11 @@
 package io.splashdam.tests.kafka.clients;
 
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.broker.process.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * An external Java program that runs until it is stopped. Its class path is created by the Maven profile {@code soak}.
@@ -28,7 +28,9 @@ final class ForeignService implements AutoCloseable {
         Path jars = Path.of("..", "programs", name, "target", "lib")
                 .toAbsolutePath()
                 .normalize();
-        Assumptions.assumeTrue(Files.isDirectory(jars), "skipped: no jars in " + jars + "; -Psoak -am fetches them");
+        if (!Files.isDirectory(jars)) {
+            Programs.missing("jars in " + jars + ", which -Psoak -am fetches,");
+        }
         List<String> command = JavaCommand.withClassPath(jars + "/*", "-Dlog4j2.level=INFO");
         command.addAll(ForeignProgram.command(mainClass, arguments));
         Process process = new ProcessBuilder(command)

@@ -8,7 +8,6 @@ import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.config.AuthorizerConfig;
 import io.splashdam.broker.process.KafkaProcess;
 import io.splashdam.server.RawClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +23,6 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,7 +51,6 @@ class AuthorizationMatrixIT {
 
     @Test
     void responsesAreEqualToKafkas(@TempDir Path directory) throws Exception {
-        Assumptions.assumeTrue(Files.isDirectory(KafkaProcess.JARS), "-Psoak -am fetches Kafka's jars");
         Map<String, String> settings = SecurityFixtures.brokerSettings();
         settings.put("log.retention.ms", "-1");
         settings.put(

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.message.MetadataRequestData;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -65,9 +64,6 @@ class DifferentialIT {
      * @param needed receives the allowed differences that occurred
      */
     private List<Difference> unexplained(List<Step> steps, Set<AllowedDifference> needed) throws Exception {
-        Assumptions.assumeTrue(
-                Files.isDirectory(KafkaProcess.JARS),
-                "Kafka's jars are not in " + KafkaProcess.JARS + ": skipped; -Psoak -am fetches them");
         List<Difference> found;
         Path data = Files.createTempDirectory(directory, "brokers");
         try (KafkaProcess process = KafkaProcess.start(data, AS_OURS);
