@@ -15,7 +15,6 @@ import com.google.protobuf.StringValue;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.schemas.serde.AvroSerde;
 import io.splashdam.schemas.serde.Default;
-import io.splashdam.schemas.serde.SchemaSerde;
 import io.splashdam.schemas.serde.SchemaSerdes;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
@@ -25,6 +24,7 @@ import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
 import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Consumed;
@@ -397,9 +397,10 @@ class SchemaTopologiesIT {
         try (Splashdam other = broker();
                 Splashdam imported = broker()) {
             for (Class<?> type : List.of(Long.class, Double.class, Boolean.class)) {
-                try (var serde = (SchemaSerde<?>) SchemaSerdes.avro(type)) {
+                try (var serde = SchemaSerdes.avro(type)) {
                     var settings = Map.of("schema.registry.url", other.schemaRegistryUrl());
-                    ((SchemaSerde<?>) serde.forApplication(settings, false, true, false, null)).register();
+                    new RegistrySerde(new RegistrySerde(serde).forApplication(settings, false, true, false, null))
+                            .register();
                 }
             }
             assertThatThrownBy(() -> run(first(), Map.of("schema.registry.url", other.schemaRegistryUrl())))
@@ -444,10 +445,10 @@ class SchemaTopologiesIT {
     private static byte[] writeToStore(
             Map<String, ?> settings, FileDescriptorProto.Builder file, FileDescriptor... imports) {
         var total = linked(file, imports).findMessageTypeByName("Total");
-        return ((SchemaSerde<DynamicMessage>) SchemaSerdes.protobuf(total))
-                .forApplication(settings, false, true, false, () -> false)
-                .serializer()
-                .serialize("changelog", DynamicMessage.getDefaultInstance(total));
+        @SuppressWarnings("unchecked")
+        var serde = (Serde<DynamicMessage>) new RegistrySerde(SchemaSerdes.protobuf(total))
+                .forApplication(settings, false, true, false, () -> false);
+        return serde.serializer().serialize("changelog", DynamicMessage.getDefaultInstance(total));
     }
 
     private static FileDescriptor linked(FileDescriptorProto.Builder file, FileDescriptor... imports) {

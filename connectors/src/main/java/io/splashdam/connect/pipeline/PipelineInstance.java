@@ -1,6 +1,7 @@
 package io.splashdam.connect.pipeline;
 
 import io.splashdam.connect.runtime.ConnectRunner;
+import io.splashdam.connect.runtime.ConnectorHold;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
@@ -113,13 +114,14 @@ public final class PipelineInstance implements AutoCloseable {
      */
     public void startHeld() {
         apps.forEach(KafkaStreams::pause);
-        connectors.hold();
+        connectors.unwrap(ConnectorHold.class).hold();
         start();
     }
 
     /** Returns true if all stores have been restored, and all connectors have been opened or wait to be. */
     public boolean isOpen() {
-        return connectors.isOpen() && apps.stream().allMatch(app -> app.state() == KafkaStreams.State.RUNNING);
+        return connectors.unwrap(ConnectorHold.class).isOpen()
+                && apps.stream().allMatch(app -> app.state() == KafkaStreams.State.RUNNING);
     }
 
     /**
@@ -134,7 +136,7 @@ public final class PipelineInstance implements AutoCloseable {
     /** Lets the records flow after {@link #startHeld}. */
     public void release() {
         apps.forEach(KafkaStreams::resume);
-        connectors.release();
+        connectors.unwrap(ConnectorHold.class).release();
     }
 
     /** Returns the applications, in the order of their definitions. */

@@ -2,6 +2,7 @@ package io.splashdam.connect.pipeline;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.runtime.ConnectRunner;
+import io.splashdam.connect.runtime.ConnectorHold;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.streams.KafkaStreams;
@@ -70,7 +71,7 @@ public final class TableLoad {
         if (!sources.isEmpty()) {
             log.info("The other connectors wait until {} have filled their tables", sources);
         }
-        sources.forEach(source -> connectors.release(source.name()));
+        sources.forEach(source -> connectors.unwrap(ConnectorHold.class).release(source.name()));
     }
 
     /** Adds the global tables, and the tables that share their tasks with a stream. */
@@ -127,7 +128,8 @@ public final class TableLoad {
         isCopied = sources.stream()
                 .allMatch(source -> isEnding
                         ? state(source) == ConnectorState.EXHAUSTED
-                        : elsewhere.contains(source) || connectors.hasBeenIdle(source.name()));
+                        : elsewhere.contains(source)
+                                || connectors.unwrap(ConnectorHold.class).hasBeenIdle(source.name()));
         if (isCopied
                 && !elsewhere.isEmpty()
                 && others.stream().anyMatch(each -> state(each) != ConnectorState.STANDBY)) {

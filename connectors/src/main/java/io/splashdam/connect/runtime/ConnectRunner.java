@@ -44,8 +44,8 @@ public final class ConnectRunner implements AutoCloseable {
     private final Map<String, ConnectorTask> tasks = new LinkedHashMap<>();
 
     private final ConnectorSites sites;
+    private final ConnectorHold hold = new ConnectorHold();
     private Consumer<ConnectorStatus> failureListener = status -> {};
-    private boolean isHeld;
 
     /**
      * Creates a runner without connectors.
@@ -123,35 +123,9 @@ public final class ConnectRunner implements AutoCloseable {
             throw new IllegalArgumentException(
                     "connector " + task.name + ": there is already a connector of this name; expected a unique name");
         }
-        task.setHeld(isHeld);
+        hold.add(task);
         sites.show(new ShownConnector(applicationId, task));
         task.start(failureListener);
-    }
-
-    /** Lets the connectors that are started later open their systems, but copy nothing until {@link #release}. */
-    public synchronized void hold() {
-        isHeld = true;
-    }
-
-    /** Returns true if each connector has been opened, stands by, or retries after a temporary failure. */
-    public synchronized boolean isOpen() {
-        return tasks.values().stream().allMatch(ConnectorTask::hasTriedToOpen);
-    }
-
-    /** Ends a {@link #hold}. */
-    public synchronized void release() {
-        isHeld = false;
-        tasks.values().forEach(task -> task.setHeld(false));
-    }
-
-    /** Ends a {@link #hold} for one connector. */
-    public void release(String name) {
-        task(name).setHeld(false);
-    }
-
-    /** Returns true if a source has at some time committed all its records, and found no more. */
-    public boolean hasBeenIdle(String name) {
-        return task(name).hasBeenIdle();
     }
 
     /**
@@ -235,6 +209,6 @@ public final class ConnectRunner implements AutoCloseable {
 
     /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
     public <T> T unwrap(Class<T> type) {
-        return type.cast(sites);
+        return type.cast(type == ConnectorHold.class ? hold : sites);
     }
 }

@@ -24,7 +24,7 @@ final class CommitResult {
                 throw LogAccessFailure.otherInstance(
                         "Another instance of " + group + " runs elsewhere, as a member of the group " + group
                                 + ". This one cannot run in the broker's process at the same time. Stop the others,"
-                                + " or connect this one to the listener as well (KafkaCluster.at), or change its"
+                                + " or connect this one to the listener as well (bootstrap.servers), or change its"
                                 + " application.id",
                         refused);
             }

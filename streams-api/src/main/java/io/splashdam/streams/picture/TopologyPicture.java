@@ -8,10 +8,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renders a diagram of a topology or a pipeline. Topics are pills and operators are boxes, which also list their stores. Operators of
  * the same sub-topology have the same colour, or those of the same application if there are several. Immutable.
- *
- * <pre>{@code
- * Files.writeString(Path.of("topology.svg"), TopologyPicture.of(builder.build()).toSvg());
- * }</pre>
  */
 public final class TopologyPicture {
     private final Diagram diagram;

@@ -23,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A serde in Confluent's wire format, which is its own serializer and deserializer. Null stays null. If the registry is
  * away, the {@link SerializationException} has a {@link RegistryUnavailableException} as its cause. Thread-safe.
- *
- * <p>The engine of Splashdam knows this class by its name, and calls the methods from {@link #forApplication} on by
- * their names (ADR 116). Applications do not need them.
  */
 public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deserializer<T>
         permits AvroSerde, ProtobufSerde, JsonSchemaSerde {
@@ -132,6 +129,8 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
     @Override
     public void close() {}
 
+    // The engine of Splashdam knows this class by its name, and calls the following methods by their names (ADR 116).
+
     /**
      * Returns a copy with the settings of an application, or this serde if it is such a copy. The settings of {@link
      * #configure} have priority if they name a registry, except in tests.
@@ -140,7 +139,7 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
      * @param readsOwnIdOnly true if the copy refuses all ids but the one that it writes
      * @param isClosing ends the retries; null if a failure could make the application skip a record
      */
-    public Serde<T> forApplication(
+    Serde<T> forApplication(
             Map<String, ?> ofApplication,
             boolean isKey,
             boolean isInternal,
@@ -166,34 +165,34 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
     }
 
     /** Returns a key or value as JSON for the pages of a store. Fails within seconds if the registry is away. */
-    public String toJson(byte[] bytes) {
+    String toJson(byte[] bytes) {
         return String.valueOf(session().toJson(bytes));
     }
 
     /** Returns the name under which the definition of a store records this serde. */
-    public String formatName() {
+    String formatName() {
         return (fixed == null ? "generic " : "") + format.title();
     }
 
     /** Returns one line for {@link #whyCannotRead}, or an empty text if each value brings its own schema. */
-    public String storedSchema() {
+    String storedSchema() {
         Binding binding = fixed;
         return binding == null ? "" : new StoredSchema(binding).line();
     }
 
     /** Returns a sentence for each reason why this serde cannot use the entries of a {@link #storedSchema}. */
-    public List<String> whyCannotRead(String storedSchema, boolean isOfKeys) {
+    List<String> whyCannotRead(String storedSchema, boolean isOfKeys) {
         return new StoredSchema(Objects.requireNonNull(fixed))
                 .whyCannotRead(StoredSchema.parse(storedSchema), isOfKeys);
     }
 
     /** Registers the schema of a store, and returns a word for {@link #hasRegistration}. */
-    public String register() {
+    String register() {
         return registration(session().id(null, Objects.requireNonNull(fixed)));
     }
 
     /** Returns true if an id still stands for the same schema. Takes a result of {@link #register} of any serde. */
-    public boolean hasRegistration(String registration) {
+    boolean hasRegistration(String registration) {
         try {
             return registration.equals(registration(Integer.parseInt(registration.replaceFirst(":.*", ""))));
         } catch (RegistryRefusal e) {
@@ -207,7 +206,8 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
     }
 
     /** Returns a test for the values that can stand for their bytes (ADR 109), or null if values may be mutable. */
-    public @Nullable Predicate<Object> preservedValues() {
+    @Nullable
+    Predicate<Object> preservedValues() {
         Binding binding = fixed;
         return binding == null ? null : binding.preserved();
     }

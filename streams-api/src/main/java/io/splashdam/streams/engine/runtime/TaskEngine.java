@@ -2,8 +2,6 @@ package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.store.RawStore;
-import io.splashdam.state.store.RawStore;
-import io.splashdam.state.store.StateStores;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.InputOffsets;

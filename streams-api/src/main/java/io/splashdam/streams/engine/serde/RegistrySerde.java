@@ -55,7 +55,7 @@ public record RegistrySerde(Object serde) {
         return null;
     }
 
-    Serde<?> forApplication(
+    public Serde<?> forApplication(
             Map<String, ?> settings,
             boolean isKey,
             boolean isInternal,
@@ -110,9 +110,13 @@ public record RegistrySerde(Object serde) {
 
     private @Nullable Object call(String name, @Nullable Object... arguments) {
         try {
-            for (Method method : serde.getClass().getMethods()) {
-                if (method.getName().equals(name)) {
-                    return method.invoke(serde, arguments);
+            for (Class<?> type = serde.getClass(); type != null; type = type.getSuperclass()) {
+                for (Method method : type.getDeclaredMethods()) {
+                    if (method.getName().equals(name)) {
+                        // The methods are not public, because they are not part of the API.
+                        method.setAccessible(true);
+                        return method.invoke(serde, arguments);
+                    }
                 }
             }
             throw new NoSuchMethodException(name);

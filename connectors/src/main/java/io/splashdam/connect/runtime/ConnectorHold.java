@@ -1,0 +1,47 @@
+package io.splashdam.connect.runtime;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Keeps the connectors of a runner from copying records until their pipeline is ready for them. Thread-safe. */
+public final class ConnectorHold {
+    private final List<ConnectorTask> tasks = new CopyOnWriteArrayList<>();
+    private boolean isHeld;
+
+    ConnectorHold() {}
+
+    synchronized void add(ConnectorTask task) {
+        task.setHeld(isHeld);
+        tasks.add(task);
+    }
+
+    /** Lets the connectors that are started later open their systems, but copy nothing until {@link #release}. */
+    public synchronized void hold() {
+        isHeld = true;
+    }
+
+    /** Returns true if each connector has been opened, stands by, or retries after a temporary failure. */
+    public boolean isOpen() {
+        return tasks.stream().allMatch(ConnectorTask::hasTriedToOpen);
+    }
+
+    /** Ends a {@link #hold}. */
+    public synchronized void release() {
+        isHeld = false;
+        tasks.forEach(task -> task.setHeld(false));
+    }
+
+    /** Ends a {@link #hold} for one connector. */
+    public void release(String name) {
+        task(name).setHeld(false);
+    }
+
+    /** Returns true if a source has at some time committed all its records, and found no more. */
+    public boolean hasBeenIdle(String name) {
+        return task(name).hasBeenIdle();
+    }
+
+    private ConnectorTask task(String name) {
+        return tasks.stream().filter(task -> task.name.equals(name)).findAny().orElseThrow();
+    }
+}
