@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.MetadataResponse.PartitionMetadata;
 import org.apache.kafka.common.serialization.LongDeserializer;
 
@@ -74,18 +77,40 @@ final class StoredRecords {
         });
     }
 
-    /** Checks that the segment files of all replicas have the same bytes, including those of internal topics. */
+    /**
+     * Checks that the segment files of all replicas have the same bytes from the log start offset on, including those of
+     * internal topics. A replica that was away while records were deleted does not copy these records.
+     */
     void requireEqualReplicas() throws IOException {
         for (PartitionMetadata partition : cluster.partitions()) {
             Eventually.holds("the replicas of " + partition.topicPartition + " are equal", () -> {
-                byte[] first = bytesOf(cluster.node(partition.replicaIds.get(0)), partition.topicPartition);
+                TopicPartition id = partition.topicPartition;
+                long start = cluster.admin()
+                        .listOffsets(Map.of(id, OffsetSpec.earliest()))
+                        .partitionResult(id)
+                        .get()
+                        .offset();
+                byte[] first = from(start, bytesOf(cluster.node(partition.replicaIds.get(0)), id));
                 for (int replica : partition.replicaIds) {
-                    assertThat(Arrays.mismatch(first, bytesOf(cluster.node(replica), partition.topicPartition)))
+                    assertThat(Arrays.mismatch(first, from(start, bytesOf(cluster.node(replica), id))))
                             .as("position of the first difference on broker %d", replica)
                             .isEqualTo(-1);
                 }
             });
         }
+    }
+
+    /** Leaves out the batches that end before an offset. */
+    private static byte[] from(long offset, byte[] log) {
+        int position = 0;
+        for (RecordBatch batch :
+                MemoryRecords.readableRecords(ByteBuffer.wrap(log)).batches()) {
+            if (batch.lastOffset() >= offset) {
+                break;
+            }
+            position += batch.sizeInBytes();
+        }
+        return Arrays.copyOfRange(log, position, log.length);
     }
 
     /** Returns the content of all segments of a replica. */
