@@ -19,7 +19,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -61,7 +64,7 @@ class UnknownOutcomeIT {
         lose(LossyProxy.Loss.REQUEST);
     }
 
-    private Splashdam open(LossyProxy proxy) {
+    private Splashdam open(LossyProxy proxy) throws Exception {
         Splashdam splashdam = Splashdam.open(
                 temp.resolve("data"),
                 Map.of(
@@ -71,8 +74,13 @@ class UnknownOutcomeIT {
                         "PLAINTEXT://127.0.0.1:" + proxy.port()));
         String listener = splashdam.listen(0);
         proxy.leadTo(Integer.parseInt(listener.substring(listener.lastIndexOf(':') + 1)));
-        splashdam.client().createTopicIfAbsent("visits", 1, Map.of());
-        splashdam.client().createTopicIfAbsent("pages", 1, Map.of());
+        // The first requests of a JVM load many classes. That must not count against the short timeout of the
+        // application.
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + proxy.port()))) {
+            admin.createTopics(List.of(new NewTopic("visits", 1, (short) 1), new NewTopic("pages", 1, (short) 1)))
+                    .all()
+                    .get();
+        }
         return splashdam;
     }
 
@@ -111,20 +119,24 @@ class UnknownOutcomeIT {
     @Test
     @Tag("soak")
     void aLostCommitOfWhatNoRecordHasCausedIsDoneAgain() throws Exception {
-        StreamsBuilder builder = new StreamsBuilder();
-        builder.stream("visits", Consumed.with(Serdes.String(), Serdes.String()))
-                .delayUntil((page, visit) -> Instant.now().plusSeconds(1))
-                .mapValues(visit -> 1L)
-                .to("pages", Produced.with(Serdes.String(), Serdes.Long()));
         try (LossyProxy proxy = new LossyProxy();
                 Splashdam splashdam = open(proxy)) {
+            AtomicBoolean isFirst = new AtomicBoolean(true);
+            StreamsBuilder builder = new StreamsBuilder();
+            builder.stream("visits", Consumed.with(Serdes.String(), Serdes.String()))
+                    .delayUntil((page, visit) -> Instant.now().plusSeconds(1))
+                    .peek((page, visit) -> {
+                        if (isFirst.getAndSet(false)) {
+                            proxy.lose(LossyProxy.Loss.REQUEST);
+                        }
+                    })
+                    .mapValues(visit -> 1L)
+                    .to("pages", Produced.with(Serdes.String(), Serdes.Long()));
             String bootstrap = "127.0.0.1:" + proxy.port();
             KafkaCluster cluster = KafkaCluster.at(bootstrap, Map.of("cluster.timeout.ms", 3000));
             try (KafkaStreams app = new KafkaStreams(builder.build(), config(), cluster)) {
                 app.start();
                 visit(bootstrap, 1);
-                assertThat(app.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
-                proxy.lose(LossyProxy.Loss.REQUEST);
                 await().atMost(Duration.ofSeconds(20)).until(() -> proxy.lost() > 0);
                 await().atMost(Duration.ofSeconds(20))
                         .until(() -> pages(bootstrap).size() == 1);
