@@ -81,7 +81,6 @@
       io/splashdam/streams/http/StateServer.*,
       io/splashdam/streams/processor/internals/DefaultKafkaClientSupplier.*,
       io/splashdam/schemas/serde/*,
-      io/splashdam/schemas/client/RegistryUnavailableException.*,
       io/splashdam/connect/*,
       io/splashdam/connect/file/DirectoryWatch.*,
       io/splashdam/connect/file/FileSink.*,

@@ -3,7 +3,6 @@ package io.splashdam.schemas.serde;
 import io.splashdam.schemas.client.BoundedCache;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.schemas.client.RegistryRefusal;
-import io.splashdam.schemas.client.RegistryUnavailableException;
 import io.splashdam.schemas.client.WireFormat;
 import io.splashdam.schemas.format.ParsedSchema;
 import java.io.IOException;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A serde in Confluent's wire format, which is its own serializer and deserializer. Null stays null. If the registry is
- * away, the {@link SerializationException} has a {@link RegistryUnavailableException} as its cause. Thread-safe.
+ * away, the {@link SerializationException} has Kafka's {@code RetriableException} as its cause. Thread-safe.
  */
 public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deserializer<T>
         permits AvroSerde, ProtobufSerde, JsonSchemaSerde {
