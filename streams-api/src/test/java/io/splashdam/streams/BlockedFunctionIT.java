@@ -34,6 +34,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.Serde;
@@ -190,10 +191,16 @@ class BlockedFunctionIT {
         splashdam.close();
         released.release();
 
-        assertThat(streams.store("latest").get(KEYS.get(0))).isEqualTo("uncommitted");
+        assertThat(streams.query(inStore("latest")
+                                .withQuery(KeyQuery.withKey(KEYS.get(0)))
+                                .withIsolationLevel(IsolationLevel.READ_UNCOMMITTED))
+                        .getOnlyPartitionResult()
+                        .getResult())
+                .isEqualTo("uncommitted");
+        assertThat(streams.store("latest").get(KEYS.get(0))).isEqualTo("before");
         expectAnswers(streams, 0);
         assertThat(streams.close(CloseOptions.timeout(Duration.ofMillis(200)))).isFalse();
-        assertThat(app.store("latest").get(KEYS.get(0))).isEqualTo("uncommitted");
+        assertThat(app.store("latest").get(KEYS.get(0))).isEqualTo("before");
 
         splashdam = Splashdam.open(temp.resolve("broker"));
         splashdam.listen(Integer.parseInt(settings.get("bootstrap.servers").replaceAll(".*:", "")));
