@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
@@ -38,7 +39,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Immutable values are converted only where they enter or leave the process (ADR 109). */
@@ -183,8 +186,15 @@ class KeptObjectsIT {
         }
     }
 
+    static List<Arguments> sizes() {
+        return List.of(
+                Arguments.of(Soak.size(10_000_000, 1_000_000), 2, 10),
+                Arguments.of(1_500, 10, 20_000),
+                Arguments.of(20, 50, 10_000));
+    }
+
     @ParameterizedTest
-    @CsvSource({"10000000, 2, 10", "1500, 10, 20000", "20, 50, 10000"})
+    @MethodSource("sizes")
     @Tag("soak")
     void aSmallHeapHoldsManyKeysAndLargeAggregates(int keys, int updates, int growthBytes) throws Exception {
         Process process = new ProcessBuilder(JavaCommand.of(
