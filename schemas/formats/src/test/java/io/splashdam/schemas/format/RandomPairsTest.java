@@ -45,8 +45,8 @@ class RandomPairsTest {
     @Tag("soak")
     @ParameterizedTest
     @EnumSource
-    void tenThousandPairs(SchemaType type) {
-        run(type, 10_000, reason -> true);
+    void manyPairs(SchemaType type) {
+        run(type, 10_000 * Integer.getInteger("soak.percent", 100) / 100, reason -> true);
     }
 
     /** Each fault is the loss of the rule that gives a reason. */
