@@ -385,6 +385,20 @@ class BackupIT {
         assertThat(restore().err()).contains("manifest is damaged");
     }
 
+    @Test
+    void backupOfANewerFormatIsRefused() throws IOException {
+        writeOneRecord();
+        assertThat(backup().exitCode()).isZero();
+        Path manifest = target().resolve("manifest");
+        Files.writeString(manifest, Files.readString(manifest).replace("splashdam-backup 1", "splashdam-backup 2"));
+
+        CommandRun restore = restore();
+
+        assertThat(restore.exitCode()).isEqualTo(1);
+        assertThat(restore.err()).contains("has format version 2", "reads up to 1");
+        assertThat(restored()).doesNotExist();
+    }
+
     private CommandRun backup() {
         return CommandRun.of("backup", "--data", data().toString(), target().toString());
     }

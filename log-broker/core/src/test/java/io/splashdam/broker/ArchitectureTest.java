@@ -52,7 +52,7 @@ class ArchitectureTest {
             Set.of("log.journal"),
             Set.of("log"),
             Set.of("log.segment"),
-            Set.of("supervision"),
+            Set.of("supervision", "backup"),
             Set.of(
                     "log.disk",
                     "compaction",
@@ -63,7 +63,6 @@ class ArchitectureTest {
                     "cluster",
                     "cluster.security",
                     "graph",
-                    "backup",
                     "failure"));
 
     /** Packages without I/O, threads, clocks and random numbers. */

@@ -3,6 +3,7 @@ package io.splashdam.broker.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.backup.BackupException.Reason;
+import io.splashdam.broker.failure.FormatVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,8 @@ import java.util.zip.CRC32C;
 public record Manifest(List<BackupFile> files) {
     static final String NAME = "manifest";
 
-    private static final String HEADER = "splashdam-backup 1";
+    private static final String MAGIC = "splashdam-backup ";
+    private static final String HEADER = MAGIC + FormatVersion.BACKUP.current();
     private static final String END = "end ";
     private static final Pattern LINE = Pattern.compile("[0-9a-f]{1,8} [0-9]{1,18} [^\\x00]+");
 
@@ -52,15 +54,19 @@ public record Manifest(List<BackupFile> files) {
         // Invalid UTF-8 is replaced here, and then fails the checksum.
         String text = new String(Files.readAllBytes(path), UTF_8);
         int end = text.lastIndexOf(END);
-        if (!text.startsWith(HEADER + '\n')) {
-            throw new BackupException(
-                    Reason.FAILED, path + " has an unknown format: use the version of Splashdam that wrote it");
+        String header = text.lines().findFirst().orElse("");
+        if (!header.matches(MAGIC + "[0-9]+")) {
+            throw damaged(path);
         }
+        FormatVersion.BACKUP.check(
+                directory.toString(),
+                header.substring(MAGIC.length()),
+                message -> new BackupException(Reason.FAILED, message));
         if (end < 0 || !text.substring(end).equals(END + crc(text.substring(0, end)) + '\n')) {
             throw damaged(path);
         }
         List<BackupFile> files = new ArrayList<>();
-        for (String line : text.substring(HEADER.length() + 1, end).lines().toList()) {
+        for (String line : text.substring(header.length() + 1, end).lines().toList()) {
             String[] parts = line.split(" ", 3);
             if (!LINE.matcher(line).matches() || !isInside(Path.of(parts[2]))) {
                 throw damaged(path);

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 public enum FormatVersion {
     /** Format 1 was never released. Its single nodes hashed group ids differently from Kafka (ADR 24). */
     DATA_DIRECTORY(2, "or another directory"),
+    BACKUP(1, "or another backup"),
     STATE_DIRECTORY(1, "or another state.dir"),
     /** Covers the internal topics and the offsets of an application or pipeline, and the positions of its connectors. */
     APPLICATION(1, "or another id for the application or pipeline"),
