@@ -63,14 +63,18 @@ public record Footprint(double liveHeapMb, double residentMb, double fileDescrip
         if (!Files.isExecutable(jcmd)) {
             return Double.NaN;
         }
-        Process process = new ProcessBuilder(
-                        jcmd.toString(), "-J-XX:TieredStopAtLevel=1", String.valueOf(pid), "GC.class_histogram")
-                .redirectErrorStream(true)
-                .start();
-        try (var output = process.getInputStream()) {
-            Matcher total = HISTOGRAM_TOTAL.matcher(new String(output.readAllBytes(), StandardCharsets.UTF_8));
-            process.waitFor();
+        // A process cannot read its own histogram from a pipe: Java 25 writes it while all threads are stopped.
+        Path output = Files.createTempFile("splashdam-heap-", ".txt");
+        try {
+            new ProcessBuilder(jcmd.toString(), "-J-XX:TieredStopAtLevel=1", String.valueOf(pid), "GC.class_histogram")
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start()
+                    .waitFor();
+            Matcher total = HISTOGRAM_TOTAL.matcher(Files.readString(output, StandardCharsets.ISO_8859_1));
             return total.find() ? Double.parseDouble(total.group(1)) : Double.NaN;
+        } finally {
+            Files.delete(output);
         }
     }
 }
