@@ -147,6 +147,12 @@ enum AllowedDifference {
             "epoch of the endpoint information in StreamsGroupHeartbeat",
             "starts at a random number; Kafka starts at 0",
             "members then notice that a new coordinator has other information"),
+    REPEATED_NAME(
+            "random (DescribeGroups|ConsumerGroupDescribe|DescribeTransactions|DescribeProducers) .*",
+            "(groups|transactionStates|topics\\[.*]\\.partitions)(\\.count|\\[[^]]*#\\d+].*)",
+            "descriptions of groups, transactions or producers, if the request repeats a name",
+            "one description; Kafka repeats it",
+            "a small request could otherwise cause a huge response"),
     NO_MARKER_WITHOUT_RECORDS(
             "(see where the log ends|write without adding) .*",
             ".*(partitions|partitionResponses)\\[1]\\.(offset|baseOffset)",
