@@ -3,9 +3,7 @@ package io.splashdam.tests.streams.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the records that both libraries write to changelogs and repartition topics. They decide whether one
- * library can continue an application of the other. docs/compatibility.md describes the differences.
+ * library can continue an application of the other.
  */
 @Tag("soak")
 class InternalTopicsIT {
@@ -25,21 +23,15 @@ class InternalTopicsIT {
     Path temp;
 
     @Test
-    void recordsDifferOnlyWhereItIsKnown() throws Exception {
+    void recordsAreEqual() throws Exception {
         Map<String, List<String>> theirs = internalTopics(Library.APACHE);
         Map<String, List<String>> ours = internalTopics(Library.SPLASHDAM);
 
-        assertThat(ours.keySet()).isEqualTo(theirs.keySet());
+        assertThat(ours.remove("app-store-definitions"))
+                .as("the only topic that Kafka Streams does not have")
+                .isNotEmpty();
         assertThat(theirs.values()).noneMatch(List::isEmpty);
-        List<String> differences = new ArrayList<>();
-        theirs.forEach((topic, records) -> {
-            if (!records.equals(ours.get(topic))) {
-                differences.addAll(
-                        List.of(topic, "  Kafka Streams: " + records, "  Splashdam:     " + ours.get(topic)));
-            }
-        });
-        Files.write(Path.of("target/internal-topics.txt"), differences);
-        assertThat(differences).isEqualTo(Files.readAllLines(Path.of("src/test/resources/internal-topics.txt")));
+        assertThat(ours).isEqualTo(theirs);
     }
 
     private Map<String, List<String>> internalTopics(Library library) throws Exception {
@@ -59,8 +51,7 @@ class InternalTopicsIT {
                         records.put(
                                 topic,
                                 topics.read(topic, Integer.MAX_VALUE, program).stream()
-                                        // Kafka Streams gives some records the time of the wall clock.
-                                        .map(line -> line.replaceFirst(" \\d{13}\\b", " now"))
+                                        .map(line -> withoutUnusedTime(topic, line))
                                         .sorted()
                                         .toList());
                     }
@@ -68,5 +59,15 @@ class InternalTopicsIT {
                 return records;
             }
         }
+    }
+
+    /**
+     * No restore reads the timestamps in the changelogs of buffers and joins. Kafka Streams takes some of them from the
+     * wall clock, and Splashdam from the last record before the commit.
+     */
+    private static String withoutUnusedTime(String topic, String line) {
+        return topic.matches(".*-(Buffer|suppress-store|join-store)-changelog")
+                ? line.replaceFirst(" \\d+(?= |$)", "")
+                : line;
     }
 }
