@@ -404,7 +404,7 @@ public interface KStream<K, V> {
      * }</pre>
      */
     default KTable<K, V> toTable() {
-        return toTable(UNNAMED, Materialized.with(null, null));
+        return toTable(UNNAMED);
     }
 
     /**
@@ -412,9 +412,7 @@ public interface KStream<K, V> {
      *
      * @param named the name of the operator
      */
-    default KTable<K, V> toTable(Named named) {
-        return toTable(named, Materialized.with(null, null));
-    }
+    KTable<K, V> toTable(Named named);
 
     /**
      * Converts the stream to a table.

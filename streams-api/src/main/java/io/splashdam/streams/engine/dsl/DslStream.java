@@ -298,6 +298,11 @@ public final class DslStream<K, V> implements KStream<K, V> {
     }
 
     @Override
+    public KTable<K, V> toTable(Named named) {
+        return toTable(named, Materialized.with(keySerde, valueSerde));
+    }
+
+    @Override
     public KTable<K, V> toTable(Named named, Materialized<K, V, ?> materialized) {
         Objects.requireNonNull(materialized, "materialized cannot be null");
         Serde<K> keys = materialized.keySerde() != null ? materialized.keySerde() : keySerde;

@@ -19,6 +19,7 @@ public final class DslPrograms {
         WrapperPrograms.observe(programs);
         GlobalHandlerPrograms.observe(programs);
         DefaultSerdePrograms.observe(programs);
+        InheritedSerdePrograms.observe(programs);
         LibraryPrograms.observe(programs);
         RetentionPrograms.observe(programs);
         OrderPrograms.observe(programs);
