@@ -142,7 +142,8 @@ final class ProcessCluster implements AutoCloseable {
     Admin admin() {
         if (admin == null) {
             // A repeated change would fail, so this client is more patient than the others.
-            admin = Admin.create(clientConfig(Map.of("request.timeout.ms", 20_000)));
+            // It must learn of new brokers before all those that it knows have been removed.
+            admin = Admin.create(clientConfig(Map.of("request.timeout.ms", 20_000, "metadata.max.age.ms", 5_000)));
         }
         return admin;
     }
