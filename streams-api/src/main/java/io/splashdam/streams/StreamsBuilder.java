@@ -172,8 +172,8 @@ public class StreamsBuilder {
         Objects.requireNonNull(topic, "topic can't be null");
         Objects.requireNonNull(consumed, "consumed can't be null");
         Objects.requireNonNull(materialized, "materialized can't be null");
-        Serde<K> keys = consumed.keySerde() != null ? consumed.keySerde() : materialized.keySerde();
-        Serde<V> values = consumed.valueSerde() != null ? consumed.valueSerde() : materialized.valueSerde();
+        Serde<K> keys = serdeOfTable(consumed.keySerde(), materialized.keySerde());
+        Serde<V> values = serdeOfTable(consumed.valueSerde(), materialized.valueSerde());
         expectNoWatermarks(topic, consumed);
         String store = graph.storeName(materialized.named(), topic + "-");
         String source = graph.name(consumed.named(), "-source", "KSTREAM-SOURCE-");
@@ -235,8 +235,8 @@ public class StreamsBuilder {
                 materialized,
                 "the global table of " + topic,
                 "every instance would delete for itself: use table(), or write deletions to the topic");
-        Serde<K> keys = consumed.keySerde() != null ? consumed.keySerde() : materialized.keySerde();
-        Serde<V> values = consumed.valueSerde() != null ? consumed.valueSerde() : materialized.valueSerde();
+        Serde<K> keys = serdeOfTable(consumed.keySerde(), materialized.keySerde());
+        Serde<V> values = serdeOfTable(consumed.valueSerde(), materialized.valueSerde());
         String store = graph.storeName(materialized.named(), topic + "-");
         TableRequirements demand = new TableRequirements();
         demand.requireStore();
@@ -271,6 +271,11 @@ public class StreamsBuilder {
                 consumed,
                 ProcessorOperator.of(supplier));
         return this;
+    }
+
+    /** Kafka Streams ignores the serdes of {@code Materialized} beside a {@code Consumed}, even if that has none. */
+    private static <T> @Nullable Serde<T> serdeOfTable(@Nullable Serde<T> consumed, @Nullable Serde<T> materialized) {
+        return consumed != null || Profile.isKafkaStreams() ? consumed : materialized;
     }
 
     private static void expectNoWatermarks(String topic, Consumed<?, ?> consumed) {

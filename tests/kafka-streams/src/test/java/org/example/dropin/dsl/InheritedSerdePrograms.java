@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Consumed;
@@ -21,6 +22,7 @@ import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.kstream.TimeWindows;
+import org.apache.kafka.streams.state.KeyValueStore;
 
 /**
  * Observes whether operators without serdes take those of their input or the default ones, which decides the bytes of
@@ -40,9 +42,21 @@ final class InheritedSerdePrograms {
 
     static void observe(Map<String, Supplier<List<String>>> programs) {
         var inherited = new InheritedSerdePrograms(programs);
+        inherited.sources();
         inherited.streams();
         inherited.tables();
         inherited.aggregations();
+    }
+
+    private void sources() {
+        topology("table", builder -> builder.table("a", strings("s")).toStream());
+        topology(
+                "named table",
+                builder -> builder.table("a", Consumed.as("n"), strings("s")).toStream());
+        topology(
+                "named global table",
+                builder -> input(builder)
+                        .leftJoin(builder.globalTable("g", Consumed.as("n"), strings("s")), (k, v) -> v, (a, b) -> a));
     }
 
     private void streams() {
@@ -82,6 +96,10 @@ final class InheritedSerdePrograms {
     }
 
     private void stream(String name, Function<KStream<String, String>, KStream<?, ?>> operator) {
+        topology(name, builder -> operator.apply(input(builder)));
+    }
+
+    private void topology(String name, Function<StreamsBuilder, KStream<?, ?>> operator) {
         programs.put(
                 "serdes of " + name,
                 () -> Stream.of("default.key.serde", "default.value.serde")
@@ -89,7 +107,7 @@ final class InheritedSerdePrograms {
                         .toList());
     }
 
-    private static boolean isUsed(String setting, Function<KStream<String, String>, KStream<?, ?>> operator) {
+    private static boolean isUsed(String setting, Function<StreamsBuilder, KStream<?, ?>> operator) {
         run(setting, Serdes.StringSerde.class, operator);
         try {
             run(setting, Serdes.FloatSerde.class, operator);
@@ -99,10 +117,10 @@ final class InheritedSerdePrograms {
         }
     }
 
-    private static void run(String setting, Class<?> serde, Function<KStream<String, String>, KStream<?, ?>> operator) {
+    private static void run(String setting, Class<?> serde, Function<StreamsBuilder, KStream<?, ?>> operator) {
         Runs.random(
                 Runs.settings(setting, serde),
-                builder -> operator.apply(input(builder))
+                builder -> operator.apply(builder)
                         .map((key, value) -> KeyValue.pair("" + key, "" + value))
                         .to("out", Produced.with(Serdes.String(), Serdes.String())),
                 driver -> List.of(),
@@ -115,6 +133,12 @@ final class InheritedSerdePrograms {
 
     private static KTable<String, String> table(KStream<String, String> in) {
         return in.toTable(Materialized.with(Serdes.String(), Serdes.String()));
+    }
+
+    private static Materialized<String, String, KeyValueStore<Bytes, byte[]>> strings(String store) {
+        return Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as(store)
+                .withKeySerde(Serdes.String())
+                .withValueSerde(Serdes.String());
     }
 
     /** An unnamed table has a store only if an operator reads it. */
