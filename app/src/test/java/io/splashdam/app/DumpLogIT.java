@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.shell.Terminal;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -78,6 +82,27 @@ class DumpLogIT {
 
         assertThat(out).contains("kind=offset group=reader topic=kept partition=0", "committed_offset=3");
         assertThat(out).contains("kind=classic group group=reader", "protocol_type=consumer");
+    }
+
+    @Test
+    @Order(1)
+    void filesThatABrokerDeletesMeanwhileAreLeftOut(@TempDir Path logs) throws IOException {
+        for (String partition : List.of("a-0", "b-0", "c-0")) {
+            Files.copy(
+                    kept().resolve(SEGMENT),
+                    Files.createDirectory(logs.resolve(partition)).resolve(SEGMENT));
+        }
+        var out = new ByteArrayOutputStream() {
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                logs.resolve("b-0").resolve(SEGMENT).toFile().delete();
+                super.write(bytes, offset, length);
+            }
+        };
+        var terminal = new Terminal(InputStream.nullInputStream(), new PrintStream(out), System.err);
+
+        assertThat(Main.run(terminal, "dump-log", "--entries", logs.toString())).isZero();
+        assertThat(out.toString()).contains("a-0", "c-0").doesNotContain("b-0");
     }
 
     @Test

@@ -11,11 +11,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -111,9 +112,7 @@ public final class DumpLogCommand implements Callable<Integer> {
         var dumpReport = new DumpReport(terminal, output.isJson(), details);
         for (Path path : named) {
             if (Files.isDirectory(path)) {
-                for (Path file : filesBelow(path)) {
-                    read(file, dumpReport);
-                }
+                readTree(path, dumpReport);
             } else {
                 read(path, dumpReport);
             }
@@ -142,13 +141,21 @@ public final class DumpLogCommand implements Callable<Integer> {
         }
     }
 
-    private static TreeSet<Path> filesBelow(Path directory) throws IOException {
-        try (Stream<Path> all = Files.walk(directory)) {
-            var known = new TreeSet<Path>();
-            all.filter(Files::isRegularFile)
-                    .filter(file -> FileKind.of(file) != FileKind.OTHER)
-                    .forEach(known::add);
-            return known;
+    private void readTree(Path directory, DumpReport dumpReport) throws IOException {
+        List<Path> children;
+        try (Stream<Path> listed = Files.list(directory)) {
+            children = listed.sorted().toList();
+        }
+        for (Path child : children) {
+            try {
+                if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
+                    readTree(child, dumpReport);
+                } else if (Files.isRegularFile(child) && FileKind.of(child) != FileKind.OTHER) {
+                    read(child, dumpReport);
+                }
+            } catch (NoSuchFileException e) {
+                // A running broker has just deleted it, for example because of retention.
+            }
         }
     }
 

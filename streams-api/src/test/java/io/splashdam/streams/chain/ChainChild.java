@@ -1,6 +1,7 @@
 package io.splashdam.streams.chain;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.log.directory.LogCorrupter;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
@@ -22,7 +23,6 @@ import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.LongSerializer;
@@ -142,15 +142,10 @@ final class ChainChild implements AutoCloseable {
     }
 
     /** Returns the tasks whose stores have flushed a part of their changelogs to disk. */
-    private static long flushed(Path stateDir) throws IOException {
-        try (Stream<Path> files = Files.walk(stateDir)) {
-            return files.filter(file -> file.toString().endsWith(".position"))
-                    .filter(ChainChild::isBehindTheBeginning)
-                    .count();
-        } catch (UncheckedIOException e) {
-            // A file was deleted during the scan.
-            return 0;
-        }
+    private static long flushed(Path stateDir) {
+        return LogCorrupter.files(stateDir, ".position").stream()
+                .filter(ChainChild::isBehindTheBeginning)
+                .count();
     }
 
     private static boolean isBehindTheBeginning(Path position) {

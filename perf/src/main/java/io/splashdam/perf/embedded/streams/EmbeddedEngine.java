@@ -3,6 +3,7 @@ package io.splashdam.perf.embedded.streams;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.perf.load.LoadFailure;
+import io.splashdam.perf.measure.Footprint;
 import io.splashdam.perf.measure.ProcessFigures;
 import io.splashdam.perf.topology.TopicAccess;
 import io.splashdam.perf.topology.TopologyHost;
@@ -11,16 +12,12 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a broker and applications in this process. Owned by one thread. */
@@ -29,7 +26,7 @@ public final class EmbeddedEngine implements AutoCloseable {
 
     private final Splashdam splashdam;
     private final Path stateDirectory;
-    private long lastStateBytes;
+    private double lastStateMb;
 
     /** Opens the broker. */
     public EmbeddedEngine(Path directory, Map<String, String> brokerSettings) {
@@ -47,23 +44,14 @@ public final class EmbeddedEngine implements AutoCloseable {
         return new Host(applicationSettings);
     }
 
-    /** Returns the size of the stores on disk that the last application had before it was stopped. */
-    long lastStateBytes() {
-        return lastStateBytes;
+    /** Returns the size of the stores on disk, in 10⁶ bytes, that the last application had before it was stopped. */
+    double lastStateMb() {
+        return lastStateMb;
     }
 
     @Override
     public void close() {
         splashdam.close();
-    }
-
-    /** Returns the size of a directory, or 0 if files were deleted during the calculation. */
-    private static long bytesIn(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.mapToLong(file -> file.toFile().length()).sum();
-        } catch (IOException | UncheckedIOException e) {
-            return 0;
-        }
     }
 
     private final class Host implements TopologyHost {
@@ -114,7 +102,7 @@ public final class EmbeddedEngine implements AutoCloseable {
 
         @Override
         public void stop() {
-            lastStateBytes = bytesIn(stateDirectory.resolve(settings.get("application.id")));
+            lastStateMb = Footprint.diskMb(stateDirectory.resolve(settings.get("application.id")));
             close();
         }
 

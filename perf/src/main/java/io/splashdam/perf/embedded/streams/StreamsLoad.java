@@ -140,7 +140,7 @@ public final class StreamsLoad implements AutoCloseable {
                 us.getValueAtPercentile(99.9),
                 us.getMaxValue(),
                 processing.longestGapMs(),
-                engine.lastStateBytes() / 1e6,
+                engine.lastStateMb(),
                 Loop.NONE,
                 0,
                 0);

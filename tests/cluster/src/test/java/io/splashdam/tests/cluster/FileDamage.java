@@ -1,8 +1,8 @@
 package io.splashdam.tests.cluster;
 
+import io.splashdam.broker.log.directory.LogCorrupter;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Lists the ways in which a disk damages a file. */
 enum FileDamage {
@@ -24,18 +23,13 @@ enum FileDamage {
     private static final int SECTOR_BYTES = 512;
 
     /** Returns the files of a data directory that have content, by kinds such as {@code logs/N.index}. */
-    static Map<String, List<Path>> filesByKind(Path data) throws IOException {
+    static Map<String, List<Path>> filesByKind(Path data) {
         Map<String, List<Path>> kinds = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(data)) {
-            files.filter(file -> file.toFile().isFile() && file.toFile().length() > 0)
-                    .filter(file -> !file.toString().matches(".*(\\.tmp|\\.deleted|replaced.*|damaged.*)"))
-                    .sorted()
-                    .forEach(file -> kinds.computeIfAbsent(kindOf(data.relativize(file)), kind -> new ArrayList<>())
-                            .add(file));
-        } catch (UncheckedIOException e) {
-            // A running node has removed a file.
-            return filesByKind(data);
-        }
+        LogCorrupter.files(data, "").stream()
+                .filter(file -> file.toFile().isFile() && file.toFile().length() > 0)
+                .filter(file -> !file.toString().matches(".*(\\.tmp|\\.deleted|replaced.*|damaged.*)"))
+                .forEach(file -> kinds.computeIfAbsent(kindOf(data.relativize(file)), kind -> new ArrayList<>())
+                        .add(file));
         return kinds;
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.directory;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,11 +14,21 @@ import java.util.stream.Stream;
 public final class LogCorrupter {
     private LogCorrupter() {}
 
-    /** Returns the files below {@code directory} with this extension, sorted by path. */
-    public static List<Path> files(Path directory, String ending) throws IOException {
-        try (Stream<Path> all = Files.walk(directory)) {
-            return all.filter(path -> path.toString().endsWith(ending)).sorted().toList();
-        }
+    /**
+     * Returns the files below {@code directory} with this extension, sorted by path. Unlike {@code Files.walk}, it does
+     * not fail if a running process deletes a file meanwhile.
+     */
+    public static List<Path> files(Path directory, String ending) {
+        return tree(directory.toFile())
+                .map(File::toPath)
+                .filter(path -> path.toString().endsWith(ending))
+                .sorted()
+                .toList();
+    }
+
+    private static Stream<File> tree(File root) {
+        File[] children = root.listFiles();
+        return children == null ? Stream.of(root) : Stream.of(children).flatMap(LogCorrupter::tree);
     }
 
     static void flipByte(Path file, long position) throws IOException {
