@@ -14,12 +14,14 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /** Writes rows and offsets in one transaction of the database. Owned by the thread of the connector's task. */
 final class JdbcSinkWriter implements Sink {
     private final JdbcSink sink;
     private final Connection connection;
+    private final Lock lock;
     private final SinkOffsets offsets;
     private final SinkStatements statements;
     private final TableWriter table;
@@ -31,6 +33,7 @@ final class JdbcSinkWriter implements Sink {
     private JdbcSinkWriter(JdbcSink sink, String id, Connection connection) throws IOException, SQLException {
         this.sink = sink;
         this.connection = connection;
+        this.lock = sink.database().writeLock();
         this.offsets = new SinkOffsets(sink, id, connection);
         DatabaseTable found = DatabaseTable.find(sink.database(), connection, sink.table());
         SinkLayout layout = SinkLayout.of(sink, found, connection);
@@ -42,18 +45,27 @@ final class JdbcSinkWriter implements Sink {
     }
 
     static JdbcSinkWriter open(JdbcSink sink, SinkConnector.Context context) throws IOException {
-        Connection connection = sink.database().connect();
-        return sink.database().openTable(connection, sink.table(), () -> {
-            JdbcSinkWriter writer = new JdbcSinkWriter(sink, context.id(), connection);
-            writer.offsets.create();
-            for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
-                writer.offsets.discardOfEarlierTopic(topic.getKey(), topic.getValue());
-            }
-            for (TopicPartition partition : context.partitions()) {
-                writer.offsets.takeOver(partition, context.topicIds().get(partition.topic()));
-            }
-            return writer;
-        });
+        Lock lock = sink.database().writeLock();
+        lock.lock();
+        try {
+            Connection connection = sink.database().connectForWriting();
+            return sink.database().openTable(connection, sink.table(), () -> takeOver(sink, context, connection));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static JdbcSinkWriter takeOver(JdbcSink sink, SinkConnector.Context context, Connection connection)
+            throws IOException, SQLException {
+        JdbcSinkWriter writer = new JdbcSinkWriter(sink, context.id(), connection);
+        writer.offsets.create();
+        for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
+            writer.offsets.discardOfEarlierTopic(topic.getKey(), topic.getValue());
+        }
+        for (TopicPartition partition : context.partitions()) {
+            writer.offsets.takeOver(partition, context.topicIds().get(partition.topic()));
+        }
+        return writer;
     }
 
     @Override
@@ -70,10 +82,13 @@ final class JdbcSinkWriter implements Sink {
     public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
             throws IOException, RejectedRecords {
         List<RowChange> changes = changes(records);
+        lock.lock();
         try {
             writeChanges(changes, nextOffsets);
         } catch (SQLException e) {
             throw SqlFailure.of(sink.database(), "writing into " + sink.table(), e);
+        } finally {
+            lock.unlock();
         }
         committed.clear();
     }
@@ -180,6 +195,7 @@ final class JdbcSinkWriter implements Sink {
 
     @Override
     public void close() throws IOException {
+        lock.lock();
         try {
             if (!connection.isClosed()) {
                 try {
@@ -190,6 +206,8 @@ final class JdbcSinkWriter implements Sink {
             }
         } catch (SQLException e) {
             throw new IOException(sink.database() + ": " + SqlFailure.line(e), e);
+        } finally {
+            lock.unlock();
         }
     }
 }
