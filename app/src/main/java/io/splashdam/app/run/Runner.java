@@ -11,6 +11,7 @@ import io.splashdam.connect.pipeline.PipelineEnd;
 import io.splashdam.connect.pipeline.PipelineInstance;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.connect.plugin.PluginDefinition;
+import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.streams.DroppedRecords;
@@ -32,6 +33,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +48,7 @@ final class Runner {
     private static final long END_CHECK_MS = 20;
     private static final long CHECK_MS = 200;
     private static final long STOP_TIMEOUT_S = 55;
+    private static final long SLOW_START_NS = 30_000_000_000L;
 
     private final PrintStream out;
     private final PipelineDefinition definition;
@@ -197,7 +202,7 @@ final class Runner {
             if (await(pipeline, plugins.open(definition, place, this::onFailure))) {
                 start(pipeline, parts);
             }
-            if (await(pipeline, pipeline::isOpen)) {
+            if (awaitOpen(pipeline)) {
                 print("running application.id=" + parts.id() + " " + where + servers.addresses() + plugins.address()
                         + " ms=" + (System.nanoTime() - beginNs) / 1_000_000);
                 if (await(pipeline, pipeline.loadTables(isEnding)::advance)) {
@@ -227,6 +232,34 @@ final class Runner {
             }
             throw e;
         }
+    }
+
+    /** Names the parts that delay the start, at intervals that double. */
+    private boolean awaitOpen(PipelineInstance pipeline) throws InterruptedException {
+        long beginNs = System.nanoTime();
+        for (long reportNs = SLOW_START_NS; keepsRunning(pipeline, START_CHECK_MS); ) {
+            if (pipeline.isOpen()) {
+                return true;
+            }
+            if (System.nanoTime() - beginNs > reportNs) {
+                log.warn("After {} s, the start still waits for {}", reportNs / 1_000_000_000, starting(pipeline));
+                reportNs *= 2;
+            }
+        }
+        return false;
+    }
+
+    private String starting(PipelineInstance pipeline) {
+        List<KafkaStreams> apps = pipeline.apps();
+        return Stream.concat(
+                        IntStream.range(0, apps.size())
+                                .filter(i -> apps.get(i).state() != KafkaStreams.State.RUNNING)
+                                .mapToObj(i -> String.valueOf(
+                                        definition.parts().applications().get(i))),
+                        pipeline.connectors().status().stream()
+                                .filter(each -> each.state() == ConnectorState.STARTING)
+                                .map(each -> "connector " + each.name()))
+                .collect(Collectors.joining(", "));
     }
 
     /** Waits without a limit, because a restore or a load can take long. Returns false if the pipeline stops. */
