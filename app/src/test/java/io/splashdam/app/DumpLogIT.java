@@ -95,6 +95,7 @@ class DumpLogIT {
         var out = new ByteArrayOutputStream() {
             @Override
             public void write(byte[] bytes, int offset, int length) {
+                logs.resolve("a-0").resolve(SEGMENT).toFile().delete();
                 logs.resolve("b-0").resolve(SEGMENT).toFile().delete();
                 super.write(bytes, offset, length);
             }
@@ -102,7 +103,7 @@ class DumpLogIT {
         var terminal = new Terminal(InputStream.nullInputStream(), new PrintStream(out), System.err);
 
         assertThat(Main.run(terminal, "dump-log", "--entries", logs.toString())).isZero();
-        assertThat(out.toString()).contains("a-0", "c-0").doesNotContain("b-0");
+        assertThat(out.toString()).contains("c-0").doesNotContain("b-0").containsOnlyOnce("base_offset=0 ");
     }
 
     @Test

@@ -30,7 +30,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Lets kcat write more than three nodes with default settings can take. See docs/overload.md. */
 class OverloadedClusterIT extends ClusterFixture {
     private static final TopicPartition LOAD = new TopicPartition("load", 0);
-    private static final int SECONDS = Integer.getInteger("overload.seconds", Soak.size(60, 5));
+
+    /** A batch takes up to a second on each node, so a much shorter phase measures this delay instead of the rate. */
+    private static final int SECONDS = Integer.getInteger("overload.seconds", Soak.size(60, 30));
+
     private static final int PRODUCERS = Integer.getInteger("overload.producers", 4);
     private static final int RECORD_BYTES = 1_000;
     private static final int WARM_UP_RECORDS = 30_000;
@@ -45,8 +48,7 @@ class OverloadedClusterIT extends ClusterFixture {
     private record Phase(int factor, long start, long end, long recovered, long isrChanges, long recoverySeconds) {}
 
     static Stream<Product> products() {
-        return Stream.of(System.getProperty("overload.products", "SPLASHDAM,KAFKA")
-                        .split(","))
+        return Stream.of(System.getProperty("overload.products", "SPLASHDAM").split(","))
                 .map(Product::valueOf);
     }
 

@@ -218,7 +218,7 @@ class WorkerInBrokerIT extends WithPlugins {
         eventually(() -> assertThat(apply.output()).contains("stopping"));
         Files.delete(lock);
 
-        assertThat(apply.awaitExit(1)).contains("interrupted (the settings are as before)");
+        assertThat(apply.awaitExit(1)).contains("interrupted (the settings are as before;");
         assertThat(command(0, connectors + " --list -o json")).isEqualToIgnoringNewLines("[]");
     }
 }
