@@ -11,8 +11,6 @@ import java.sql.Statement;
 import java.util.Map;
 import java.util.Properties;
 import java.util.ServiceLoader;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Database(String url, Map<String, String> properties, int timeoutMs) {
     private static final int DEFAULT_TIMEOUT_MS = 60_000;
-    private static final Lock H2_FILES = new ReentrantLock(true);
 
     /** Validates the timeout and copies the properties. */
     public Database {
@@ -48,24 +45,6 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
 
     Connection connect() throws IOException {
         return connect(Map.of());
-    }
-
-    /** Opens a connection that may change rows, but only while it holds the {@link #writeLock}. */
-    Connection connectForWriting() throws IOException {
-        return connect(isH2File() ? Map.of("WRITE_DELAY", "0") : Map.of());
-    }
-
-    /**
-     * Returns a lock that only the writers to files of H2 share. H2 saves its tables and its undo log one after another.
-     * If they change meanwhile, a kill leaves half of a transaction, or a row that is locked forever. {@code
-     * WRITE_DELAY=0} makes H2 save in the thread that commits, and this lock keeps the other threads out.
-     */
-    Lock writeLock() {
-        return isH2File() ? H2_FILES : new ReentrantLock();
-    }
-
-    private boolean isH2File() {
-        return url.matches("(?s)jdbc:h2:(?!mem:|tcp:|ssl:).*");
     }
 
     /**

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class JdbcSinkWriter implements Sink {
     private final JdbcSink sink;
     private final Connection connection;
-    private final Lock lock;
+    private final Lock storeLock;
     private final SinkOffsets offsets;
     private final SinkStatements statements;
     private final TableWriter table;
@@ -33,7 +33,7 @@ final class JdbcSinkWriter implements Sink {
     private JdbcSinkWriter(JdbcSink sink, String id, Connection connection) throws IOException, SQLException {
         this.sink = sink;
         this.connection = connection;
-        this.lock = sink.database().writeLock();
+        this.storeLock = H2StoreLock.of(sink.database(), connection);
         this.offsets = new SinkOffsets(sink, id, connection);
         DatabaseTable found = DatabaseTable.find(sink.database(), connection, sink.table());
         SinkLayout layout = SinkLayout.of(sink, found, connection);
@@ -45,27 +45,45 @@ final class JdbcSinkWriter implements Sink {
     }
 
     static JdbcSinkWriter open(JdbcSink sink, SinkConnector.Context context) throws IOException {
-        Lock lock = sink.database().writeLock();
-        lock.lock();
-        try {
-            Connection connection = sink.database().connectForWriting();
-            return sink.database().openTable(connection, sink.table(), () -> takeOver(sink, context, connection));
-        } finally {
-            lock.unlock();
-        }
+        Connection connection = sink.database().connect();
+        return sink.database().openTable(connection, sink.table(), () -> {
+            JdbcSinkWriter writer = new JdbcSinkWriter(sink, context.id(), connection);
+            writer.transact(() -> writer.takeOver(context));
+            return writer;
+        });
     }
 
-    private static JdbcSinkWriter takeOver(JdbcSink sink, SinkConnector.Context context, Connection connection)
-            throws IOException, SQLException {
-        JdbcSinkWriter writer = new JdbcSinkWriter(sink, context.id(), connection);
-        writer.offsets.create();
+    private void takeOver(SinkConnector.Context context) throws IOException, SQLException {
+        offsets.create();
         for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
-            writer.offsets.discardOfEarlierTopic(topic.getKey(), topic.getValue());
+            offsets.discardOfEarlierTopic(topic.getKey(), topic.getValue());
         }
         for (TopicPartition partition : context.partitions()) {
-            writer.offsets.takeOver(partition, context.topicIds().get(partition.topic()));
+            offsets.takeOver(partition, context.topicIds().get(partition.topic()));
         }
-        return writer;
+        connection.commit();
+    }
+
+    /** Changes rows and commits. */
+    private interface Transaction<E extends Exception> {
+        void run() throws IOException, SQLException, E;
+    }
+
+    /** No change of a row, not even its rollback, happens outside the lock. */
+    private <E extends Exception> void transact(Transaction<E> transaction) throws IOException, SQLException, E {
+        storeLock.lock();
+        try {
+            transaction.run();
+        } catch (Exception failure) {
+            try {
+                connection.rollback();
+            } catch (SQLException e) {
+                failure.addSuppressed(e);
+            }
+            throw failure;
+        } finally {
+            storeLock.unlock();
+        }
     }
 
     @Override
@@ -82,13 +100,10 @@ final class JdbcSinkWriter implements Sink {
     public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
             throws IOException, RejectedRecords {
         List<RowChange> changes = changes(records);
-        lock.lock();
         try {
-            writeChanges(changes, nextOffsets);
+            transact(() -> writeChanges(changes, nextOffsets));
         } catch (SQLException e) {
             throw SqlFailure.of(sink.database(), "writing into " + sink.table(), e);
-        } finally {
-            lock.unlock();
         }
         committed.clear();
     }
@@ -195,7 +210,6 @@ final class JdbcSinkWriter implements Sink {
 
     @Override
     public void close() throws IOException {
-        lock.lock();
         try {
             if (!connection.isClosed()) {
                 try {
@@ -206,8 +220,6 @@ final class JdbcSinkWriter implements Sink {
             }
         } catch (SQLException e) {
             throw new IOException(sink.database() + ": " + SqlFailure.line(e), e);
-        } finally {
-            lock.unlock();
         }
     }
 }

@@ -2,22 +2,27 @@ package io.splashdam.connect.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.Soak;
+import io.splashdam.connect.RejectedRecords;
 import io.splashdam.connect.Sink;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SinkRecord;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,9 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a process in which two sinks write to one file of H2. Rows and offsets must agree afterwards. */
 class KilledH2IT {
-    private static final int ROUNDS = Integer.getInteger("h2.rounds", Soak.size(500, 2));
+    private static final int ROUNDS = Integer.getInteger("h2.rounds", Soak.size(1_000, 4));
     private static final int BATCH = 5;
-    private static final int RECORDS_PER_ROUND = 50 * BATCH;
+    private static final List<String> TABLES = List.of("a", "b");
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
 
     @Test
@@ -35,68 +40,68 @@ class KilledH2IT {
     void transactionsAreCompleteAndNoRowStaysLocked(@TempDir Path directory) throws Exception {
         String url = "jdbc:h2:" + directory.resolve("db");
         Path output = directory.resolve("output");
-        try (Connection connection = DriverManager.getConnection(url, "", "")) {
-            connection.createStatement().execute("CREATE TABLE a (id INT); CREATE TABLE b (id INT)");
+        try (Connection connection = DriverManager.getConnection(url, "", "");
+                Statement sql = connection.createStatement()) {
+            sql.execute("CREATE TABLE a (id INT PRIMARY KEY); CREATE TABLE b (id INT PRIMARY KEY)");
         }
-        for (int round = 1; round <= ROUNDS; round++) {
-            Process child = new ProcessBuilder(JavaCommand.of(KilledH2IT.class, url))
+        for (int round = 0; round < ROUNDS; round++) {
+            // H2 saves often, so that each round saves something.
+            Process child = new ProcessBuilder(JavaCommand.of(KilledH2IT.class, url + ";WRITE_DELAY=10"))
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();
             try {
-                assertThat(child.waitFor(2, TimeUnit.MINUTES))
-                        .as("round %d has ended", round)
-                        .isTrue();
+                await().atMost(Duration.ofMinutes(2))
+                        .untilAsserted(
+                                () -> assertThat(Files.readString(output)).contains("a has written", "b has written"));
             } finally {
-                child.destroyForcibly();
+                child.destroyForcibly().waitFor();
             }
-            assertThat(child.exitValue()).as(Files.readString(output)).isZero();
-
-            assertThat(number(url, "SELECT COUNT(id) FROM a")).isEqualTo(round * RECORDS_PER_ROUND);
-            assertThat(number(url, "SELECT COUNT(id) FROM b"))
-                    .isEqualTo(number(
-                            url, "SELECT GREATEST(0, next_offset) FROM splashdam_offsets WHERE connector = 'b'"));
+            assertTimeoutPreemptively(Duration.ofMinutes(1), () -> expectWholeTransactions(url), "a row is locked");
         }
     }
 
-    private static int number(String url, String query) throws SQLException {
+    private static void expectWholeTransactions(String url) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url, "", "");
-                ResultSet rows = connection.createStatement().executeQuery(query)) {
-            rows.next();
-            return rows.getInt(1);
-        }
-    }
-
-    /** Ends without closing anything, just after a commit of one sink, and at any step of the other. */
-    public static void main(String[] args) throws Exception {
-        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
-            failure.printStackTrace();
-            Runtime.getRuntime().halt(1);
-        });
-        Sink a = open(args[0], "a");
-        Sink b = open(args[0], "b");
-        new Thread(() -> write(b, Integer.MAX_VALUE)).start();
-        write(a, RECORDS_PER_ROUND);
-        Runtime.getRuntime().halt(0);
-    }
-
-    private static Sink open(String url, String table) throws Exception {
-        return JdbcSink.into(Database.at(url, "", ""), table)
-                .open(new SinkConnector.Context(table, List.of(PARTITION), Map.of(), Map.of()));
-    }
-
-    private static void write(Sink sink, int count) {
-        long start = sink.positions().getOrDefault(PARTITION, 0L);
-        for (long at = start; at < start + count; at += BATCH) {
-            List<SinkRecord> records = LongStream.range(at, at + BATCH)
-                    .mapToObj(id ->
-                            new SinkRecord(PARTITION, id, 0, null, ("{\"id\":" + id + "}").getBytes(UTF_8), List.of()))
-                    .toList();
-            try {
-                sink.write(records, Map.of(PARTITION, at + BATCH));
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
+                Statement sql = connection.createStatement()) {
+            assertThat(sql.executeUpdate("UPDATE splashdam_offsets SET epoch = epoch + 1"))
+                    .isEqualTo(TABLES.size());
+            for (String table : TABLES) {
+                ResultSet row = sql.executeQuery("SELECT next_offset, (SELECT COUNT(id) FROM " + table + ")"
+                        + " FROM splashdam_offsets WHERE connector = '" + table + "'");
+                row.next();
+                assertThat(row.getLong(2)).as("rows of " + table).isPositive().isEqualTo(row.getLong(1));
             }
         }
+    }
+
+    /** Writes until it is killed. */
+    public static void main(String[] args) {
+        for (String table : TABLES) {
+            new Thread(() -> write(JdbcSink.into(Database.at(args[0], "", ""), table))).start();
+        }
+    }
+
+    private static void write(JdbcSink connector) {
+        var context = new SinkConnector.Context(connector.table(), List.of(PARTITION), Map.of(), Map.of());
+        try (Sink sink = connector.open(context)) {
+            long start = sink.positions().getOrDefault(PARTITION, 0L);
+            for (long at = start; ; at += BATCH) {
+                sink.write(
+                        LongStream.range(at, at + BATCH)
+                                .mapToObj(KilledH2IT::record)
+                                .toList(),
+                        Map.of(PARTITION, at + BATCH));
+                if (at == start + 200 * BATCH) {
+                    System.out.println(connector.table() + " has written");
+                }
+            }
+        } catch (IOException | RejectedRecords e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static SinkRecord record(long id) {
+        return new SinkRecord(PARTITION, id, 0, null, ("{\"id\":" + id + "}").getBytes(UTF_8), List.of());
     }
 }
