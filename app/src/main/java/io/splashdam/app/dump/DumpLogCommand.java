@@ -166,17 +166,18 @@ public final class DumpLogCommand implements Callable<Integer> {
         if (onlyIndexes && !isIndex) {
             return;
         }
+        long bytes = Files.size(file);
         dumpReport.begin(file.toString(), kind);
         if (kind == FileKind.SEGMENT) {
             try (FileChannel segment = FileChannel.open(file)) {
                 new SegmentFile(dumpReport, options(file)).read(segment, FileKind.baseOffset(file));
             }
-        } else if (Files.size(file) > MAX_SMALL_FILE_BYTES) {
+        } else if (bytes > MAX_SMALL_FILE_BYTES) {
             dumpReport.problem(0, "the file is too large for its type");
         } else {
             readSmall(file, kind, dumpReport);
         }
-        dumpReport.end(Files.size(file));
+        dumpReport.end(bytes);
     }
 
     private static void readSmall(Path file, FileKind kind, DumpReport dumpReport) throws IOException {
