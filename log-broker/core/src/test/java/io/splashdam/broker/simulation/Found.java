@@ -34,6 +34,10 @@ record Found(
      * tombstone or was deleted by one.
      */
     boolean mayLack(History history, Map.Entry<Long, Long> record) {
+        // Compaction never moves the end of a log back.
+        if (record.getKey() >= nextOffset()) {
+            return false;
+        }
         long key = History.keyOf(record.getValue());
         if (newestOfKey.getOrDefault(key, -1L) > record.getKey()) {
             return true;
