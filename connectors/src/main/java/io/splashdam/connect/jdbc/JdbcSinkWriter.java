@@ -168,7 +168,6 @@ final class JdbcSinkWriter implements Sink {
             throws SQLException, IOException, RejectedRecords {
         Map<SinkRecord, String> refused = RejectedRows.write(connection, table, changes);
         if (!refused.isEmpty()) {
-            connection.rollback();
             throw new RejectedRecords(refused);
         }
         try {

@@ -158,7 +158,7 @@ final class SinkOffsets {
     /**
      * Sets the next offset of a partition.
      *
-     * @throws IOException if a later instance has taken over the partition. The transaction is then rolled back
+     * @throws IOException if a later instance has taken over the partition
      */
     void advance(TopicPartition partition, long nextOffset) throws SQLException, IOException {
         Long epoch = epochs.get(partition);
@@ -166,7 +166,6 @@ final class SinkOffsets {
         int changed =
                 epoch == null ? 0 : update(advance, nextOffset, id, partition.topic(), partition.partition(), epoch);
         if (changed != 1) {
-            connection.rollback();
             throw new IOException(sink.database() + ": another instance of " + id + " has taken over " + partition
                     + "; stop one of them, or give this one another name");
         }

@@ -2,6 +2,7 @@ package io.splashdam.connect.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -58,6 +59,15 @@ class KilledH2IT {
                 child.destroyForcibly().waitFor();
             }
             assertTimeoutPreemptively(Duration.ofMinutes(1), () -> expectWholeTransactions(url), "a row is locked");
+        }
+    }
+
+    @Test
+    void aFileWhoseLockCannotBeFoundIsRefused() throws SQLException {
+        try (Connection withoutLock = DriverManager.getConnection("jdbc:sqlite::memory:")) {
+            assertThatThrownBy(() -> H2StoreLock.of(Database.at("jdbc:h2:./shop", "", ""), withoutLock))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContainingAll("jdbc:h2:./shop", "use a database server");
         }
     }
 
