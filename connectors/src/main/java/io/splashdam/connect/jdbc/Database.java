@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.util.Map;
 import java.util.Properties;
 import java.util.ServiceLoader;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Database(String url, Map<String, String> properties, int timeoutMs) {
     private static final int DEFAULT_TIMEOUT_MS = 60_000;
+
+    /** H2 refuses a setting that is given twice, and {@code DB_CLOSE_ON_EXIT=FALSE} with {@code AUTO_SERVER}. */
+    private static final Pattern H2_EXIT_SETTINGS = Pattern.compile("(?i)DB_CLOSE_ON_EXIT|AUTO_SERVER");
 
     /** Validates the timeout and copies the properties. */
     public Database {
@@ -41,6 +45,10 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
     public String toString() {
         int parameters = Math.max(url.indexOf('?'), url.indexOf(';'));
         return parameters < 0 ? url : url.substring(0, parameters);
+    }
+
+    boolean isH2File() {
+        return url.matches("(?s)jdbc:h2:(?!mem:|tcp:|ssl:).*");
     }
 
     Connection connect() throws IOException {
@@ -98,6 +106,10 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
             Properties given = new Properties();
             given.putAll(properties);
             given.putAll(moreProperties);
+            if (isH2File() && !H2_EXIT_SETTINGS.matcher(url + given.keySet()).find()) {
+                // Otherwise H2's shutdown hook rolls back and commits the sessions of connectors that still write.
+                given.put("DB_CLOSE_ON_EXIT", "FALSE");
+            }
             Connection connection = driver().connect(url, given);
             if (connection == null) {
                 throw new IOException(this + ": the driver does not accept this address");

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Keeps H2 from saving its file while a sink changes rows (ADR 122). H2 saves its tables and its undo log one after
- * another. If they change meanwhile, a kill leaves half of a transaction, or a row that is locked forever.
+ * Keeps other threads from saving H2's file while a sink changes rows (ADR 122). H2 saves its tables and its undo log
+ * one after another. If they change meanwhile, a kill leaves half of a transaction, or a row that is locked forever.
  */
 final class H2StoreLock {
     private H2StoreLock() {}
@@ -21,7 +21,7 @@ final class H2StoreLock {
      * @throws IOException if another process owns the file, or this version of H2 has no such lock
      */
     static Lock of(Database database, Connection connection) throws IOException {
-        if (!database.url().matches("(?s)jdbc:h2:(?!mem:|tcp:|ssl:).*")) {
+        if (!database.isH2File()) {
             return new ReentrantLock();
         }
         try {

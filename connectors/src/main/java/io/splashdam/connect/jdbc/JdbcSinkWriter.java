@@ -74,7 +74,7 @@ final class JdbcSinkWriter implements Sink {
         storeLock.lock();
         try {
             transaction.run();
-        } catch (Exception failure) {
+        } catch (Throwable failure) {
             try {
                 connection.rollback();
             } catch (SQLException e) {

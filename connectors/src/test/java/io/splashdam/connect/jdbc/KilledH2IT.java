@@ -24,7 +24,11 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,30 +40,52 @@ class KilledH2IT {
     private static final List<String> TABLES = List.of("a", "b");
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
 
-    @Test
-    @Tag("scaled")
-    void transactionsAreCompleteAndNoRowStaysLocked(@TempDir Path directory) throws Exception {
-        String url = "jdbc:h2:" + directory.resolve("db");
-        Path output = directory.resolve("output");
+    private static volatile boolean isStopping;
+
+    private String url;
+    private Path output;
+
+    @BeforeEach
+    void createTables(@TempDir Path directory) throws SQLException {
+        url = "jdbc:h2:" + directory.resolve("db");
+        output = directory.resolve("output");
         try (Connection connection = DriverManager.getConnection(url, "", "");
                 Statement sql = connection.createStatement()) {
             sql.execute("CREATE TABLE a (id INT PRIMARY KEY); CREATE TABLE b (id INT PRIMARY KEY)");
         }
+    }
+
+    @Test
+    @Tag("scaled")
+    void transactionsAreCompleteAndNoRowStaysLocked() throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
-            // H2 saves often, so that each round saves something.
-            Process child = new ProcessBuilder(JavaCommand.of(KilledH2IT.class, url + ";WRITE_DELAY=10"))
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
-            try {
-                await().atMost(Duration.ofMinutes(2))
-                        .untilAsserted(
-                                () -> assertThat(Files.readString(output)).contains("a has written", "b has written"));
-            } finally {
-                child.destroyForcibly().waitFor();
-            }
-            assertTimeoutPreemptively(Duration.ofMinutes(1), () -> expectWholeTransactions(url), "a row is locked");
+            writeUntil(ProcessHandle::destroyForcibly);
         }
+    }
+
+    @Test
+    void sinksFinishTheirWritesAfterSigterm() throws Exception {
+        writeUntil(ProcessHandle::destroy);
+
+        assertThat(Files.readString(output)).contains("a has closed", "b has closed");
+    }
+
+    private void writeUntil(Consumer<ProcessHandle> signal) throws Exception {
+        // H2 saves often, so that each round saves something.
+        Process child = new ProcessBuilder(JavaCommand.of(KilledH2IT.class, url + ";WRITE_DELAY=10"))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(
+                            () -> assertThat(Files.readString(output)).contains("a has written", "b has written"));
+            signal.accept(child.toHandle());
+            child.onExit().get(2, TimeUnit.MINUTES);
+        } finally {
+            child.destroyForcibly();
+        }
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> expectWholeTransactions(url), "a row is locked");
     }
 
     @Test
@@ -85,10 +111,16 @@ class KilledH2IT {
         }
     }
 
-    /** Writes until it is killed. */
+    /** Writes until it is killed. After SIGTERM, each sink writes 200 more batches. */
     public static void main(String[] args) {
         for (String table : TABLES) {
-            new Thread(() -> write(JdbcSink.into(Database.at(args[0], "", ""), table))).start();
+            JdbcSink connector = JdbcSink.into(Database.at(args[0], "", ""), table);
+            var closed = CompletableFuture.runAsync(() -> write(connector), task -> new Thread(task).start());
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                isStopping = true;
+                closed.join();
+                System.out.println(table + " has closed");
+            }));
         }
     }
 
@@ -96,7 +128,8 @@ class KilledH2IT {
         var context = new SinkConnector.Context(connector.table(), List.of(PARTITION), Map.of(), Map.of());
         try (Sink sink = connector.open(context)) {
             long start = sink.positions().getOrDefault(PARTITION, 0L);
-            for (long at = start; ; at += BATCH) {
+            int batchesLeft = 200;
+            for (long at = start; !isStopping || batchesLeft-- > 0; at += BATCH) {
                 sink.write(
                         LongStream.range(at, at + BATCH)
                                 .mapToObj(KilledH2IT::record)
