@@ -206,6 +206,8 @@
     <!-- JVMs that run test classes of a module at the same time. -->
     <test.forks>1</test.forks>
     <waiting.test.forks>2</waiting.test.forks>
+    <!-- For modules that most others wait for, so that little else runs beside them. -->
+    <lone.test.forks>3</lone.test.forks>
     <maven.test.skip>false</maven.test.skip>
     <!-- Failsafe ignores -DskipTests by itself. -->
     <skipTests>false</skipTests>
@@ -623,7 +625,7 @@
     </profile>
     <profile>
       <id>soak</id>
-      <properties><excluded.groups/><included.groups>soak | scaled</included.groups><soak.percent>100</soak.percent><test.compiler.args/><waiting.test.forks>1</waiting.test.forks></properties>
+      <properties><excluded.groups/><included.groups>soak | scaled</included.groups><soak.percent>100</soak.percent><test.compiler.args/><waiting.test.forks>1</waiting.test.forks><lone.test.forks>1</lone.test.forks></properties>
       <modules>
         <module>tests/programs/kafka</module>
         <module>tests/programs/connect</module>

@@ -10,7 +10,7 @@
   <name>Splashdam :: app</name>
   <description>The command splashdam with all its subcommands.</description>
   <properties>
-    <test.forks>${waiting.test.forks}</test.forks>
+    <test.forks>${lone.test.forks}</test.forks>
     <module.test.args>-Dorg.slf4j.simpleLogger.log.io.splashdam=warn -Dorg.slf4j.simpleLogger.defaultLogLevel=error</module.test.args>
   </properties>
   <dependencies>

@@ -11,7 +11,7 @@
   <description>Stream processing with the operators of Kafka Streams, on an embedded log or a Kafka cluster.</description>
   <properties>
     <!-- Most of these tests wait for brokers and processes. -->
-    <test.forks>${waiting.test.forks}</test.forks>
+    <test.forks>${lone.test.forks}</test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>

@@ -11,7 +11,7 @@
   <description>A listener for Apache Kafka clients, for a broker in the same process.</description>
   <properties>
     <!-- Most of these tests wait for clients and processes. -->
-    <test.forks>${waiting.test.forks}</test.forks>
+    <test.forks>${lone.test.forks}</test.forks>
     <archunit.reads.libraries>true</archunit.reads.libraries>
     <!-- Netty tracks all buffers in tests. The class Leaks reports those that were not released. -->
     <module.test.args>-Dio.netty.leakDetection.level=paranoid -Dio.netty.customResourceLeakDetector=io.splashdam.server.net.Leaks$Detector</module.test.args>

@@ -35,6 +35,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("soak")
     void runningBrokerIsBackedUpAtOneMoment() throws Exception {
         var hundredRecords = new CountDownLatch(100);
         var tenTransactions = new CountDownLatch(10);

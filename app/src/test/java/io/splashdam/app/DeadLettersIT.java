@@ -39,6 +39,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -165,6 +166,7 @@ class DeadLettersIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"local", "packed"})
+    @Tag("soak")
     void lettersEnterTheirStepOnce(String exchange) throws InterruptedException {
         produce(600);
         try (KafkaStreams application = start(exchange)) {

@@ -168,6 +168,7 @@ class DeadLettersIT {
     }
 
     @Test
+    @Tag("soak")
     void killsLoseNoLetterAndDoubleNone() throws Exception {
         killAndCount(3, 5);
     }

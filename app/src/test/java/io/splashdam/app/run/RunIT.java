@@ -25,6 +25,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +58,7 @@ class RunIT {
     Path temp;
 
     @Test
+    @Tag("soak")
     void aTopologyFromAJarRunsOnAClusterAndInItsOwnProcess() throws Exception {
         Path classes = compiled();
         Path data = temp.resolve("data");

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class TutorialIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 12})
+    @Tag("soak")
     void sumsAreExactWithAnyNumberOfPartitions(int partitions) throws Exception {
         Tutorial tutorial = new Tutorial(project);
         Files.writeString(project.resolve("quakes.properties"), "broker.num.partitions=" + partitions + "\n", APPEND);

@@ -67,15 +67,10 @@ class KilledConnectorsIT {
     }
 
     @Test
-    void theTargetsHoldWhatWentInAfterKills() throws Exception {
-        killRounds(2);
-    }
-
-    @Test
     @Tag("soak")
     void theTargetsHoldWhatWentInAfterManyKills() throws Exception {
         long beginNs = System.nanoTime();
-        killRounds(ROUNDS);
+        killRounds();
         System.out.printf(
                 "connectors: %d kills, %d crashes of the database, %d of the other cluster, %d rotations, %,d lines, %,d"
                         + " files, %,d records of tables, %,d rows, %,d orders, over HTTP %,d for %,d, seed %d, %.0f s%n",
@@ -94,10 +89,10 @@ class KilledConnectorsIT {
                 (System.nanoTime() - beginNs) / 1e9);
     }
 
-    private void killRounds(int rounds) throws Exception {
+    private void killRounds() throws Exception {
         if (!Postgres.isThere()) {
             System.out.println("KilledConnectorsIT runs without a database, because there is no PostgreSQL server");
-            killRounds(rounds, null);
+            killRounds(null);
             return;
         }
         try (Postgres postgres = Postgres.start()) {
@@ -109,13 +104,13 @@ class KilledConnectorsIT {
                         "CREATE TABLE sink_rows (n INT)",
                         "CREATE TABLE sink_latest (k INT PRIMARY KEY, n INT)");
             }
-            killRounds(rounds, postgres);
+            killRounds(postgres);
         }
     }
 
-    private void killRounds(int rounds, Postgres postgres) throws Exception {
+    private void killRounds(Postgres postgres) throws Exception {
         String url = postgres == null ? "-" : postgres.url();
-        for (int round = 0; round < rounds; round++) {
+        for (int round = 0; round < ROUNDS; round++) {
             write(postgres);
             if (round == 0) {
                 outside.await();

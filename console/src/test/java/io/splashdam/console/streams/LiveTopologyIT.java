@@ -75,6 +75,7 @@ class LiveTopologyIT {
     }
 
     @Test
+    @Tag("soak")
     void namesASlowOperatorAndThenAStuckOne() {
         Browser.require();
         try (Splashdam splashdam = Splashdam.inMemory();

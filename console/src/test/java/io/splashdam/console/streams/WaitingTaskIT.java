@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -80,6 +81,7 @@ class WaitingTaskIT {
 
     @Test
     @Order(1)
+    @Tag("soak")
     void theMetricAndTheConsoleNameTheWriter() {
         String labels = "task=\"1_%d\",topic=\"shop-cities-repartition\",partition=\"%d\",writer=\"%s\"} "
                 .formatted(partition, partition, WRITER);

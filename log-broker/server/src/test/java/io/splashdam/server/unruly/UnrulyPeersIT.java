@@ -25,6 +25,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs misbehaving clients of all kinds at the same time, with one producer and one consumer that must not be affected.
  */
 @Timeout(180)
+@Tag("soak")
 class UnrulyPeersIT {
     private static final long UNRULY_FOR_NS = TimeUnit.SECONDS.toNanos(6);
     private static final int MAX_CONNECTIONS = 80;

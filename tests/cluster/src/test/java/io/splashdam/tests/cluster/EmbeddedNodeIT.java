@@ -44,6 +44,7 @@ class EmbeddedNodeIT {
     Path directory;
 
     @Test
+    @Tag("soak")
     void anApplicationKeepsItsStateInAClusterAndMovesToAnotherNode() throws Exception {
         try (Splashdam single = Splashdam.open(directory.resolve("1"));
                 KafkaStreams app = start(single)) {

@@ -33,20 +33,12 @@ class HostileHttpIT extends WithPlugins {
     private static final String ATTACKER = "127.0.0.2";
 
     @Test
-    void bystanderSurvivesAFewAttacks() throws Exception {
-        attack("unread|blocks|idle|huge|groups", 1, 100);
-    }
-
-    @Test
     @Tag("soak")
     void bystanderSurvivesAllAttacks() throws Exception {
-        attack("", Integer.getInteger("rounds", Soak.size(10)), 3_000);
-    }
-
-    private void attack(String names, int rounds, int randomRequests) throws Exception {
+        int rounds = Integer.getInteger("rounds", Soak.size(10));
         assumeThatCode(() -> new ServerSocket(0, 1, InetAddress.getByName(ATTACKER)).close())
                 .doesNotThrowAnyException();
-        try (var run = new Run(Pattern.compile(System.getProperty("hostile.only", names)))) {
+        try (var run = new Run(Pattern.compile(System.getProperty("hostile.only", "")))) {
             var eve = new HostileHttp(
                     run,
                     run.login("console", "eve").from(ATTACKER),
@@ -62,7 +54,7 @@ class HostileHttpIT extends WithPlugins {
             for (int round = 0; round < rounds; round++) {
                 eve.attackConsole();
                 eve.attackConnect();
-                eve.sendRandomRequests(seed + round, randomRequests);
+                eve.sendRandomRequests(seed + round, 3_000);
             }
         }
     }

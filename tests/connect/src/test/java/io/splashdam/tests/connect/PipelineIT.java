@@ -27,6 +27,7 @@ class PipelineIT extends WithPlugins {
     }
 
     @Test
+    @Tag("soak")
     void aResetStartsSourceAndSinkAgain() throws Exception {
         Path file = machine.write("p.properties", SOURCE, SINK, "connect.offset.storage.partitions=5");
         assertThat(command(0, "run " + file + " --print text"))

@@ -47,6 +47,7 @@ class SlowFunctionsIT {
     }
 
     @Test
+    @Tag("soak")
     void blockedFunctionDelaysOnlyItsThread() throws Exception {
         try (Run ours = new Run(Library.SPLASHDAM, "blocked", "exactly_once_v2", "0", "10")) {
             check("blocked", ours.result());
