@@ -124,28 +124,28 @@
     <mima.version>2.4.48</mima.version>
     <disruptor.version>4.0.0</disruptor.version>
     <rocksdb.version>11.8.1</rocksdb.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <jose4j.version>0.9.6</jose4j.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.22.4</jackson.version>
-    <jackson.annotations.version>2.22</jackson.annotations.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jackson.annotations.version>2.23</jackson.annotations.version>
     <avro.version>1.12.2</avro.version>
     <!-- Maps the data of Kafka Connect to Avro (ADR 119). -->
     <apicurio.version>2.6.13.Final</apicurio.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <gson.version>2.15.0</gson.version>
     <!-- Version 3 needs Jackson 3. -->
     <json.schema.validator.version>2.0.8</json.schema.validator.version>
-    <zstd.version>1.5.7-28</zstd.version>
-    <lz4.version>1.13.0</lz4.version>
+    <zstd.version>1.6.0-3</zstd.version>
+    <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <h2.version>2.5.252</h2.version>
-    <postgresql.version>42.7.14</postgresql.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <h2.version>2.6.260</h2.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
 
     <!-- Its jar contains the only client of Confluent's for Java that Maven Central has. -->
     <flink.avro.registry.version>2.3.0</flink.avro.registry.version>
@@ -160,7 +160,7 @@
     <spring.junit.version>6.0.3</spring.junit.version>
     <spring.kafka.clients.version>4.2.1</spring.kafka.clients.version>
     <micrometer.version>1.17.1</micrometer.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <hash4j.version>0.22.0</hash4j.version>
     <yammer.version>2.2.0</yammer.version>
     <pcollections.version>4.0.2</pcollections.version>
