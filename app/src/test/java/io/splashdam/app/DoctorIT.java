@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,10 +42,7 @@ class DoctorIT {
 
     @Test
     void closedPortIsReported() throws Exception {
-        int port;
-        try (var reserved = new ServerSocket(0)) {
-            port = reserved.getLocalPort();
-        }
+        int port = FreePorts.next();
 
         var run = CommandRun.of("doctor", "127.0.0.1:" + port);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.schemas.serde.SchemaSerdes;
 import io.splashdam.shell.PropertiesFile;
 import io.splashdam.streams.KafkaStreams;
@@ -13,7 +14,6 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Materialized;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class SchemasIT {
 
     @BeforeEach
     void start() throws IOException {
-        Splashdam splashdam = Splashdam.inMemory(Map.of("schemas.listener", freeAddress()));
+        Splashdam splashdam = Splashdam.inMemory(Map.of("schemas.listener", FreePorts.nextAddress()));
         broker = new TestBroker(splashdam, splashdam.listen(0));
         file("order.avsc", """
                 {"type": "record", "name": "Order", "namespace": "shop",
@@ -61,13 +61,6 @@ class SchemasIT {
         file("money.json", "{\"type\": \"object\", \"properties\": {\"cents\": {\"type\": \"integer\"}}}");
         file("other.avsc", """
                 {"type": "record", "name": "shop.Order", "fields": [{"name": "customer", "type": "string"}]}""");
-    }
-
-    /** The commands find the registry by the broker's setting, which must therefore have the port. */
-    private static String freeAddress() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        }
     }
 
     @AfterEach
@@ -222,7 +215,8 @@ class SchemasIT {
     void aSecuredRegistryGetsTheLoginOfTheClient() throws IOException {
         Path data = folder.resolve("data");
         ok(CommandRun.of("secure", "--data", data.toString()));
-        Splashdam secured = Splashdam.open(data, Map.of("journal.bytes", "8mb", "schemas.listener", freeAddress()));
+        Splashdam secured =
+                Splashdam.open(data, Map.of("journal.bytes", "8mb", "schemas.listener", FreePorts.nextAddress()));
         broker.close();
         broker = new TestBroker(secured, secured.listen(0));
         String client = " --command-config " + data.resolve("security/client.properties");
@@ -245,7 +239,8 @@ class SchemasIT {
     @Test
     void storesAreDecodedIfARegistryRuns() throws Exception {
         Path data = folder.resolve("data");
-        Splashdam splashdam = Splashdam.open(data, Map.of("journal.bytes", "8mb", "schemas.listener", freeAddress()));
+        Splashdam splashdam =
+                Splashdam.open(data, Map.of("journal.bytes", "8mb", "schemas.listener", FreePorts.nextAddress()));
         broker.close();
         broker = new TestBroker(splashdam, splashdam.listen(0));
         StreamsBuilder builder = new StreamsBuilder();

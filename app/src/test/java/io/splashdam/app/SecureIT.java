@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -222,13 +222,8 @@ class SecureIT {
     }
 
     private static TestBroker startVoter(int id, Path data, String join) throws IOException {
-        String address;
-        String voter;
-        try (var forClients = new ServerSocket(0);
-                var forController = new ServerSocket(0)) {
-            address = "127.0.0.1:" + forClients.getLocalPort();
-            voter = id + "@127.0.0.1:" + forController.getLocalPort();
-        }
+        String address = FreePorts.nextAddress();
+        String voter = id + "@" + FreePorts.nextAddress();
         return new TestBroker(
                 Splashdam.open(
                         data,

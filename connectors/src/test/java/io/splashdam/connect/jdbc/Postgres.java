@@ -1,9 +1,9 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.Programs;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -43,10 +43,7 @@ public final class Postgres implements AutoCloseable {
         if (isRoot()) {
             run(List.of("chown", "postgres", directory.toString()));
         }
-        int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.next();
         Postgres postgres = new Postgres(bin, directory, port);
         run(postgres.asUser(
                 "initdb", "-D", postgres.data(), "-U", "splashdam", "-A", "trust", "--no-sync", "-E", "UTF8"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.runtime.ConnectRunner;
@@ -18,7 +19,6 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.log.LogClient;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -160,10 +160,7 @@ class SchemaSinksIT {
     void aRegistryThatIsAwayIsRetriedAndCausesNoDeadLetter(@TempDir Path data) throws Exception {
         execute("CREATE TABLE with_schemas (order_id bigint PRIMARY KEY)");
         write("a", record(SchemaType.AVRO, KEY, "{\"order_id\":1}"));
-        String address;
-        try (var free = new ServerSocket(0)) {
-            address = "127.0.0.1:" + free.getLocalPort();
-        }
+        String address = FreePorts.nextAddress();
         Map<String, String> other = Map.of(RegistryClient.URL, "http://" + address);
         try (Splashdam before = Splashdam.open(data, Map.of("schemas.listener", "127.0.0.1:0"))) {
             new RegistryClient(Map.of(RegistryClient.URL, before.schemaRegistryUrl()), failure -> true)

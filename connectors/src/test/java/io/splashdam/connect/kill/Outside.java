@@ -2,10 +2,10 @@ package io.splashdam.connect.kill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,19 +37,13 @@ final class Outside implements AutoCloseable {
     /** Starts the servers. Use {@link #await} to wait until they are ready. */
     static Outside start(Path temp, Random random) throws IOException {
         Process receiver = java(temp, Receiver.class, taken(temp).toString(), Long.toString(random.nextLong()));
-        int port = freePort();
+        int port = FreePorts.next();
         return new Outside(temp, receiver, cluster(temp, port), port);
     }
 
     void await() throws IOException {
         receiverPort = Integer.parseInt(firstLine(receiver, temp));
         assertThat(firstLine(cluster, temp)).isEqualTo("running");
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0)) {
-            return free.getLocalPort();
-        }
     }
 
     private static Process cluster(Path temp, int port) throws IOException {

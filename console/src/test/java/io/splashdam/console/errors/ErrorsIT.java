@@ -10,6 +10,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.console.Api;
 import io.splashdam.console.Browser;
 import io.splashdam.console.messages.Records;
@@ -26,7 +27,6 @@ import io.splashdam.streams.kstream.Retry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -465,7 +465,7 @@ class ErrorsIT {
     @Tag("soak")
     void twoNodesReplayEachLetterOnceAndSearchAllPartitions() throws IOException {
         node.close();
-        use(member(1).quorum("1@" + freeAddress()).open());
+        use(member(1).quorum("1@" + FreePorts.nextAddress()).open());
         try (Splashdam second = member(2).join(node.listen(0)).open()) {
             var other = new Api(second.console(0));
             for (int round = 1; round <= 10; round++) {
@@ -491,12 +491,6 @@ class ErrorsIT {
     }
 
     private NodeBuilder member(int id) throws IOException {
-        return Splashdam.node(directory.resolve("node-" + id)).id(id).listen(freeAddress());
-    }
-
-    static String freeAddress() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        }
+        return Splashdam.node(directory.resolve("node-" + id)).id(id).listen(FreePorts.nextAddress());
     }
 }

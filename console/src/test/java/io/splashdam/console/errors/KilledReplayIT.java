@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.console.Api;
 import io.splashdam.console.messages.Records;
@@ -44,7 +45,7 @@ class KilledReplayIT {
                 : Splashdam.node(directory)
                         .id(1)
                         .quorum(quorum)
-                        .listen(ErrorsIT.freeAddress())
+                        .listen(FreePorts.nextAddress())
                         .set("broker.heartbeat.interval.ms", "200")
                         .set("broker.session.timeout.ms", "3000")
                         .set("transaction.state.log.num.partitions", "1")
@@ -54,7 +55,7 @@ class KilledReplayIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void eachLetterIsReplayedOnce(boolean isCluster, @TempDir Path directory) throws IOException {
-        String quorum = isCluster ? "1@" + ErrorsIT.freeAddress() : "";
+        String quorum = isCluster ? "1@" + FreePorts.nextAddress() : "";
         Map<String, Object> all;
         try (Splashdam node = open(directory, quorum)) {
             List.of("orders", "dead").forEach(topic -> node.client().createTopic(topic, 1, Map.of()));

@@ -7,10 +7,9 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.console.Api;
 import io.splashdam.console.Browser;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -26,8 +24,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** Runs three nodes in this process, with logins and ACLs. The users are the super user {@code root}, and {@code ann}. Node 1 has a schema registry. */
 record SecuredCluster(List<Splashdam> nodes) implements AutoCloseable {
     static SecuredCluster start(Path directory) {
-        int[] ports =
-                IntStream.generate(SecuredCluster::freePort).distinct().limit(6).toArray();
+        int[] ports = IntStream.generate(FreePorts::next).limit(6).toArray();
         String quorum = "1@127.0.0.1:%d,2@127.0.0.1:%d,3@127.0.0.1:%d".formatted(ports[3], ports[4], ports[5]);
         List<CompletableFuture<Splashdam>> starts = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
@@ -56,15 +53,6 @@ record SecuredCluster(List<Splashdam> nodes) implements AutoCloseable {
         nodes.forEach(node ->
                 await().until(() -> Broker.of(node).image().security().users().containsKey("ann")));
         return new SecuredCluster(nodes);
-    }
-
-    /** Avoids the ports that the system gives to connections and to other tests. */
-    private static int freePort() {
-        try (var socket = new ServerSocket(ThreadLocalRandom.current().nextInt(5_000, 9_000))) {
-            return socket.getLocalPort();
-        } catch (IOException taken) {
-            return freePort();
-        }
     }
 
     Splashdam node(int id) {

@@ -5,9 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.console.Api;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -30,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RemoteOnAClusterIT {
     private static final List<Integer> IDS = List.of(0, 1, 2);
 
-    private final int[] ports =
-            IntStream.generate(RemoteOnAClusterIT::freePort).distinct().limit(6).toArray();
+    private final int[] ports = IntStream.generate(FreePorts::next).limit(6).toArray();
     private final Map<Integer, Splashdam> nodes = new ConcurrentHashMap<>();
 
     @TempDir
@@ -87,14 +84,5 @@ class RemoteOnAClusterIT {
                 .map(id -> CompletableFuture.runAsync(() -> action.accept(id), task -> new Thread(task).start()))
                 .toList()
                 .forEach(CompletableFuture::join);
-    }
-
-    /** Avoids the ports that the system gives to connections, so that a stopped node keeps its own. */
-    private static int freePort() {
-        try (var socket = new ServerSocket(ThreadLocalRandom.current().nextInt(5_000, 9_000))) {
-            return socket.getLocalPort();
-        } catch (IOException taken) {
-            return freePort();
-        }
     }
 }

@@ -11,10 +11,9 @@ import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.broker.config.SecurityDirectory;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.peer.ControlPlane;
+import io.splashdam.broker.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -25,11 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -47,9 +44,6 @@ import java.util.stream.IntStream;
  */
 public final class LocalCluster implements AutoCloseable {
     private static final long START_TIMEOUT_SECONDS = 120;
-
-    /** Below the range from which the kernel takes the ports of outgoing connections, so a stopped node keeps its ports. */
-    private static final AtomicInteger NEXT_PORT = new AtomicInteger(12_000 + new Random().nextInt(180) * 100);
 
     private final Path root;
     private final int voterCount;
@@ -183,29 +177,17 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Returns the address of a node for clients. */
     public String address(int id) {
-        return "127.0.0.1:" + ports.computeIfAbsent("broker " + id, name -> freePort());
+        return "127.0.0.1:" + ports.computeIfAbsent("broker " + id, name -> FreePorts.next());
     }
 
     /** Returns the address of a node's controller listener. */
     public String controllerAddress(int id) {
-        return "127.0.0.1:" + ports.computeIfAbsent("controller " + id, name -> freePort());
+        return "127.0.0.1:" + ports.computeIfAbsent("controller " + id, name -> FreePorts.next());
     }
 
     /** Returns {@code bootstrap.servers} with all running brokers. */
     public String bootstrap() {
         return brokers.keySet().stream().map(this::address).collect(Collectors.joining(","));
-    }
-
-    private static int freePort() {
-        while (true) {
-            try (var socket = new ServerSocket(NEXT_PORT.getAndIncrement())) {
-                return socket.getLocalPort();
-            } catch (BindException taken) {
-                // The next port is tried.
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 
     private static void inParallel(int[] ids, Consumer<Integer> action) {

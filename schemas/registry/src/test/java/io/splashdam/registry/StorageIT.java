@@ -8,9 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.config.TopicConfig;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.record.BatchBuilder;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -90,8 +89,8 @@ class StorageIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void clientsCannotChangeTheTopic(boolean isCluster) throws Exception {
-        var node = Splashdam.node(directory).listen("127.0.0.1:" + freePort()).set("schemas.listener", "127.0.0.1:0");
-        try (Splashdam splashdam = (isCluster ? node.quorum("1@127.0.0.1:" + freePort()) : node).open();
+        var node = Splashdam.node(directory).listen(FreePorts.nextAddress()).set("schemas.listener", "127.0.0.1:0");
+        try (Splashdam splashdam = (isCluster ? node.quorum("1@127.0.0.1:" + FreePorts.next()) : node).open();
                 Admin admin = Admin.create(Map.of("bootstrap.servers", splashdam.listen(0)));
                 var producer = new KafkaProducer<>(
                         Map.of("bootstrap.servers", splashdam.listen(0)),
@@ -129,12 +128,6 @@ class StorageIT {
                     .isCompletedExceptionally();
             assertThat(admin.listTopics().names().get()).isEmpty();
             rest.register("t", avro("b")).is("{'id':2}");
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 

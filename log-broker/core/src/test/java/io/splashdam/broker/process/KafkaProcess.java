@@ -1,7 +1,6 @@
 package io.splashdam.broker.process;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,12 +37,12 @@ public final class KafkaProcess implements AutoCloseable {
         if (!Files.isDirectory(JARS)) {
             return Programs.missing("jars of Apache Kafka, which -Psoak -am fetches,");
         }
-        int port = freePort();
+        int port = FreePorts.next();
         Path properties = directory.resolve("server.properties");
         List<String> lines = new ArrayList<>(List.of(
                 "process.roles=broker,controller",
                 "node.id=1",
-                "controller.quorum.voters=1@127.0.0.1:" + (freePort(port)),
+                "controller.quorum.voters=1@127.0.0.1:" + FreePorts.next(),
                 "listeners=PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:0",
                 "advertised.listeners=PLAINTEXT://127.0.0.1:" + port,
                 "controller.listener.names=CONTROLLER",
@@ -98,18 +97,6 @@ public final class KafkaProcess implements AutoCloseable {
         }
         process.destroyForcibly();
         throw new IOException("Kafka did not become ready:\n" + Files.readString(output));
-    }
-
-    private static int freePort(int... taken) throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            int port = socket.getLocalPort();
-            for (int each : taken) {
-                if (each == port) {
-                    return freePort(taken);
-                }
-            }
-            return port;
-        }
     }
 
     public String bootstrap() {

@@ -6,10 +6,10 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.process.FreePorts;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StartIT {
     @Test
     void isNotReadyDuringRecovery(@TempDir Path directory) throws Exception {
-        int port = freePort();
+        int port = FreePorts.next();
         CountDownLatch isReading = new CountDownLatch(1);
         CountDownLatch mayGoOn = new CountDownLatch(1);
         Disk slow = stopping(new FileDisk(directory), "checkpoint.tmp", isReading, mayGoOn);
@@ -77,12 +77,6 @@ class StartIT {
                         throw e.getCause();
                     }
                 });
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket any = new ServerSocket(0)) {
-            return any.getLocalPort();
-        }
     }
 
     private static HttpResponse<String> get(int port, String path) throws Exception {

@@ -5,7 +5,6 @@ import io.splashdam.broker.process.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,12 +29,6 @@ public final class BrokerProcess implements AutoCloseable {
         Splashdam splashdam = Splashdam.open(Path.of(args[0]), Map.of("journal.bytes", args[2]));
         System.out.println("ready " + splashdam.listen(Integer.parseInt(args[1])));
         Thread.currentThread().join();
-    }
-
-    public static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     /** Starts the JVM without waiting for it to be ready. */

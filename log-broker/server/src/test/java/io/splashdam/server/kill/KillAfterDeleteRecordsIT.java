@@ -2,8 +2,8 @@ package io.splashdam.server.kill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.Soak;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,7 +69,7 @@ class KillAfterDeleteRecordsIT {
         Random random = new Random(seed);
         PARTITIONS.forEach(partition -> expectations.put(partition, new Expectation()));
         try {
-            int port = freePort();
+            int port = FreePorts.next();
             BrokerProcess broker = launch(port, random).awaitReady();
             createTopics(port);
             int deletions = 0;
@@ -192,12 +192,6 @@ class KillAfterDeleteRecordsIT {
 
     private BrokerProcess launch(int port, Random random) throws Exception {
         return BrokerProcess.launch(directory, port, (4 << 20) << random.nextInt(3));
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     private static Properties properties(int port) {

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.outcome.Event;
 import io.splashdam.broker.outcome.Observations;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.Soak;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,7 +62,7 @@ class KillTransactionsIT {
 
     private List<TransactionLoad> killWhileTransactionsRun(int rounds, long seed) throws Exception {
         Random random = new Random(seed);
-        int port = BrokerProcess.freePort();
+        int port = FreePorts.next();
         Properties client = client(port);
         BrokerProcess broker = launch(port, random).awaitReady();
         try {

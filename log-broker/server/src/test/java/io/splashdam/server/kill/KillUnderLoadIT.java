@@ -2,6 +2,7 @@ package io.splashdam.server.kill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.Soak;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class KillUnderLoadIT {
     private void run(int rounds) throws Exception {
         long seed = Long.getLong("kill.seed", System.nanoTime());
         long startedNs = System.nanoTime();
-        int port = BrokerProcess.freePort();
+        int port = FreePorts.next();
         AckLedger ledger = new AckLedger();
         Random random = new Random(seed);
         try {

@@ -2,6 +2,7 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -70,7 +71,7 @@ final class Bottleneck {
     }
 
     private int proxyFor(NodeProcess node) throws IOException {
-        var server = new ServerSocket(NodeProcess.freePort());
+        var server = new ServerSocket(FreePorts.next());
         toClose.add(server);
         int port = Integer.parseInt(node.address().split(":", -1)[1]);
         inBackground(() -> {

@@ -10,6 +10,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalException;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The calls of a program with an embedded broker work on the nodes of a cluster, which run in this JVM. */
 class EmbeddedNodeIT {
-    private final String quorum = "1@127.0.0.1:" + NodeProcess.freePort();
+    private final String quorum = "1@127.0.0.1:" + FreePorts.next();
     private final List<String> rebuilds = new CopyOnWriteArrayList<>();
 
     @TempDir
@@ -206,7 +207,7 @@ class EmbeddedNodeIT {
 
     @Test
     void aNodeStopsWaitingForItsClusterAfterTheTimeout() {
-        NodeBuilder node = node(2).join("127.0.0.1:" + NodeProcess.freePort()).timeout(Duration.ofMillis(50));
+        NodeBuilder node = node(2).join(FreePorts.nextAddress()).timeout(Duration.ofMillis(50));
 
         assertThatThrownBy(node::open)
                 .isInstanceOf(UncheckedIOException.class)
@@ -216,7 +217,7 @@ class EmbeddedNodeIT {
     private NodeBuilder node(int id) {
         return Splashdam.node(directory.resolve(String.valueOf(id)))
                 .id(id)
-                .listen("127.0.0.1:" + NodeProcess.freePort())
+                .listen(FreePorts.nextAddress())
                 .set("offsets.topic.num.partitions", "4")
                 .set("log.retention.ms", "-1");
     }

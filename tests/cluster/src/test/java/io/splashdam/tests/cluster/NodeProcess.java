@@ -3,8 +3,8 @@ package io.splashdam.tests.cluster;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.FreePorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.requests.MetadataRequest;
@@ -20,10 +19,6 @@ import org.apache.kafka.common.requests.MetadataResponse;
 
 /** A node that keeps its id, ports, data directory and log file while its processes come and go. Used by the test's thread. */
 final class NodeProcess {
-    /** Ports are below the ephemeral range, so that no client takes the port of a node that is down. */
-    private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger(12_000 + (int) (ProcessHandle.current().pid() % 60) * 300);
-
     /** The values of {@code process.roles}. */
     enum Roles {
         BROKER,
@@ -35,8 +30,8 @@ final class NodeProcess {
     private final int id;
     private final Roles roles;
     private final List<String> settings;
-    private int port = freePort();
-    private final int controllerPort = freePort();
+    private int port = FreePorts.next();
+    private final int controllerPort = FreePorts.next();
     private Product product;
     private String host = "127.0.0.1";
     private UnaryOperator<List<String>> launcher = UnaryOperator.identity();
@@ -217,14 +212,6 @@ final class NodeProcess {
 
     String log() throws IOException {
         return Files.exists(logFile()) ? Files.readString(logFile(), ISO_8859_1) : "";
-    }
-
-    static int freePort() {
-        try (ServerSocket socket = new ServerSocket(NEXT_PORT.getAndIncrement())) {
-            return socket.getLocalPort();
-        } catch (IOException taken) {
-            return freePort();
-        }
     }
 
     @Override

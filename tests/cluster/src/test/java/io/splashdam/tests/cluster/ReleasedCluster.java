@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.controller.NewUsers;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.server.tls.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ final class ReleasedCluster {
         Path hostsFile = cluster.directory().resolve("hosts");
         for (NodeProcess node : cluster.brokers()) {
             // The number of a free port makes the address unique on this machine.
-            int unique = NodeProcess.freePort();
+            int unique = FreePorts.next();
             hosts.add("127.31.%d.%d %s".formatted(unique / 256, unique % 256, HOSTS.get(node.id())));
             node.runAt("127.0.0.1", command -> {
                 command.replaceAll(word -> word.startsWith("--quorum") ? "--quorum=" + QUORUM : word);

@@ -2,6 +2,7 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.tests.cluster.NodeProcess.Roles;
 import java.io.IOException;
 import java.net.URI;
@@ -113,7 +114,7 @@ class SchemaRegistryFailoverIT extends ClusterFixture {
 
     private void startNodes() throws Exception {
         for (int i = 0; i < 3; i++) {
-            String address = "127.0.0.1:" + NodeProcess.freePort();
+            String address = FreePorts.nextAddress();
             urls.add("http://" + address);
             cluster.add(1, Product.SPLASHDAM, Roles.BOTH, "schemas.listener=" + address);
         }

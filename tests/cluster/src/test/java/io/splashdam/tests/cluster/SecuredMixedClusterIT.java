@@ -3,6 +3,7 @@ package io.splashdam.tests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.CommandRun;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.tests.cluster.NodeProcess.Roles;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,8 +29,8 @@ class SecuredMixedClusterIT extends ClusterFixture {
     private void add(Product product, Roles roles, List<String> security) throws Exception {
         NodeProcess node = cluster.add(1, product, roles).node(cluster.brokers().size());
         node.addSettings(security);
-        node.addSettings(List.of("listeners=PLAINTEXT://" + node.address() + ",INTERNAL://127.0.0.1:"
-                + NodeProcess.freePort() + (node.isVoter() ? ",CONTROLLER://" + node.controllerAddress() : "")));
+        node.addSettings(List.of("listeners=PLAINTEXT://" + node.address() + ",INTERNAL://127.0.0.1:" + FreePorts.next()
+                + (node.isVoter() ? ",CONTROLLER://" + node.controllerAddress() : "")));
         cluster.start();
     }
 

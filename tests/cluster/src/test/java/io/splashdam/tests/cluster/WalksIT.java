@@ -3,6 +3,7 @@ package io.splashdam.tests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.Main;
+import io.splashdam.broker.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +96,7 @@ class WalksIT {
 
     /** Returns the first of enough consecutive ports. */
     private static int freePorts() {
-        int[] ports = IntStream.generate(NodeProcess::freePort).limit(PORTS).toArray();
+        int[] ports = IntStream.generate(FreePorts::next).limit(PORTS).toArray();
         return ports[PORTS - 1] - ports[0] == PORTS - 1 ? ports[0] : freePorts();
     }
 }

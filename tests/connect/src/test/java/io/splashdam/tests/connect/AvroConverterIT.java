@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.FreePorts;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +25,7 @@ class AvroConverterIT extends WithPlugins {
         String away = """
                 errors.tolerance=all
                 value.converter.schema.registry.timeout.ms=100
-                value.converter.schema.registry.url=http://""" + Machine.freeAddress();
+                value.converter.schema.registry.url=http://""" + FreePorts.nextAddress();
         machine.write("count", "0");
         command(0, "connectors --apply " + avroSource(away) + " " + sink(AVRO, away) + connect);
 

@@ -9,7 +9,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -122,17 +120,6 @@ final class Machine implements AutoCloseable {
                 .pollInterval(Duration.ofMillis(200))
                 .atMost(TIMEOUT)
                 .untilAsserted(assertion);
-    }
-
-    /** Returns an address below the ports that the system assigns, so that it is still free after a restart. */
-    static String freeAddress() {
-        while (true) {
-            try (var socket = new ServerSocket(ThreadLocalRandom.current().nextInt(10_000, 30_000))) {
-                return "127.0.0.1:" + socket.getLocalPort();
-            } catch (IOException inUse) {
-                // The next attempt takes another port.
-            }
-        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import static io.splashdam.tests.connect.Machine.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.jdbc.Postgres;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ class PostgresSampleIT {
                 Machine.INSTALLATION.resolve("bin/splashdam"));
         try (var postgres = Postgres.start();
                 var machine = new Machine(temp)) {
-            String address = Machine.freeAddress();
+            String address = FreePorts.nextAddress();
             machine.environment.putAll(Map.of(
                     "PGHOST",
                     "127.0.0.1",

@@ -5,6 +5,7 @@ import static io.splashdam.tests.connect.Machine.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.connect.jdbc.Postgres;
 import io.splashdam.tests.connect.PluginLibrary.Handle;
 import java.io.File;
@@ -266,7 +267,7 @@ class RealPluginsIT {
                         .anyMatch(directory -> Files.isExecutable(Path.of(directory, "mongod"))),
                 "mongod is not on the PATH");
         Path plugin = install("mongo-kafka-connect");
-        String address = Machine.freeAddress();
+        String address = FreePorts.nextAddress();
         Files.createDirectory(temp.resolve("db"));
         machine.start(
                 List.of(("mongod --replSet rs --dbpath db --nounixsocket --bind_ip " + address.replace(":", " --port "))

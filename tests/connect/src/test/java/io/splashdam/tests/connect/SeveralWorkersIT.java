@@ -4,6 +4,7 @@ import static io.splashdam.tests.connect.Machine.command;
 import static io.splashdam.tests.connect.Machine.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.shell.Json;
 import java.nio.file.Path;
@@ -29,8 +30,8 @@ class SeveralWorkersIT extends WithPlugins {
     void aWorkerOfApacheKafkaSharesTheGroup() throws Exception {
         String kafka = machine.start("broker --data data --listen 127.0.0.1:0 --console off")
                 .field("kafka");
-        String ours = Machine.freeAddress();
-        String theirs = Machine.freeAddress();
+        String ours = FreePorts.nextAddress();
+        String theirs = FreePorts.nextAddress();
         String connect = "connect --bootstrap " + kafka + " --connect " + ours;
         var worker = machine.start(connect);
         command(0, "connectors --connect " + worker.field("connect") + " --apply " + source() + " " + sink());
@@ -73,15 +74,15 @@ class SeveralWorkersIT extends WithPlugins {
     @Test
     void connectorsMoveWhenTheirNodeIsKilled() throws Exception {
         String quorum =
-                Stream.of(1, 2, 3).map(id -> id + "@" + Machine.freeAddress()).collect(Collectors.joining(","));
+                Stream.of(1, 2, 3).map(id -> id + "@" + FreePorts.nextAddress()).collect(Collectors.joining(","));
         Map<String, String> commands = new HashMap<>();
         Map<String, Machine.Running> nodes = new HashMap<>();
         for (int id = 1; id <= 3; id++) {
-            String address = Machine.freeAddress();
+            String address = FreePorts.nextAddress();
             commands.put(
                     address,
                     "broker --console off --node-id " + id + " --data data" + id + " --quorum " + quorum + " --listen "
-                            + Machine.freeAddress() + " --connect " + address);
+                            + FreePorts.nextAddress() + " --connect " + address);
             nodes.put(address, machine.start(commands.get(address)));
         }
         String any = nodes.keySet().iterator().next();

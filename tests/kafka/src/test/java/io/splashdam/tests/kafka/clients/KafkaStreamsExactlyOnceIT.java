@@ -2,6 +2,7 @@ package io.splashdam.tests.kafka.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.server.kill.BrokerProcess;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ class KafkaStreamsExactlyOnceIT {
 
     @Test
     void wordsAreCountedExactlyOnceDespiteKills() throws Exception {
-        port = BrokerProcess.freePort();
+        port = FreePorts.next();
         startBroker();
         createTopics();
         try (KafkaProducer<String, String> input =
