@@ -24,13 +24,11 @@ import org.objectweb.asm.commons.Remapper;
 
 /** Runs the programs of {@code kafka-streams-examples}, which Apache has compiled. */
 class ExamplesIT {
-    /** The address that the programs contain. It is the only thing that is changed in their class files. */
+    /** The address that the programs contain. It is changed in their class files. */
     private static final String ADDRESS = "localhost:9092";
 
-    /**
-     * How often a program is started that ends by itself after five seconds, whether it has finished its work or not.
-     */
-    private static final int MAX_STARTS = 10;
+    /** One program ends after this time, whether it has finished its work or not. This is changed too, and nothing else. */
+    private static final Long RUN_TIME_MS = 5_000L;
 
     @TempDir
     Path temp;
@@ -91,32 +89,27 @@ class ExamplesIT {
         topics.create(names);
         topics.write(example.input);
         List<Path> classPath = new ArrayList<>(library.classPath());
-        classPath.add(0, withAddress(example, topics.bootstrap(), directory.resolve("classes")));
-        for (int start = 1; start <= MAX_STARTS; start++) {
-            try (Program program = new Program(classPath, directory, example.mainClass)) {
-                List<String> output = topics.read(example.outputTopic, example.output.size(), program);
-                if (output.size() >= example.output.size()
-                        || example != Example.PAGE_VIEW_UNTYPED
-                        || start == MAX_STARTS) {
-                    assertThat(output)
-                            .as("%s, whose log is:%n%s", example, program.output())
-                            .isEqualTo(example.output);
-                    break;
-                }
-            }
+        classPath.add(0, adapted(example, topics.bootstrap(), directory.resolve("classes")));
+        try (Program program = new Program(classPath, directory, example.mainClass)) {
+            assertThat(topics.read(example.outputTopic, example.output.size(), program))
+                    .as("%s, whose log is:%n%s", example, program.output())
+                    .isEqualTo(example.output);
         }
         topics.delete(names);
     }
 
-    private static Path withAddress(Example example, String bootstrap, Path classes) throws IOException {
+    private static Path adapted(Example example, String bootstrap, Path classes) throws IOException {
         ClassWriter writer = new ClassWriter(0);
-        Remapper address = new Remapper(Opcodes.ASM9) {
+        Remapper constants = new Remapper(Opcodes.ASM9) {
             @Override
             public Object mapValue(Object constant) {
+                if (example == Example.PAGE_VIEW_UNTYPED && RUN_TIME_MS.equals(constant)) {
+                    return Long.MAX_VALUE;
+                }
                 return ADDRESS.equals(constant) ? bootstrap : constant;
             }
         };
-        new ClassReader(example.mainClass).accept(new ClassRemapper(writer, address), 0);
+        new ClassReader(example.mainClass).accept(new ClassRemapper(writer, constants), 0);
         Path file = classes.resolve(example.mainClass.replace('.', '/') + ".class");
         Files.createDirectories(file.getParent());
         Files.write(file, writer.toByteArray());
