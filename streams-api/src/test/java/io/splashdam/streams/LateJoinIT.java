@@ -5,19 +5,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.StreamJoined;
+import io.splashdam.streams.kstream.Suppressed;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.processor.api.FixedKeyProcessorSupplier;
+import io.splashdam.streams.processor.api.Processor;
+import io.splashdam.streams.processor.api.ProcessorContext;
+import io.splashdam.streams.processor.api.ProcessorSupplier;
+import io.splashdam.streams.processor.api.ProcessorWrapper;
+import io.splashdam.streams.processor.api.Record;
+import io.splashdam.streams.processor.api.WrappedFixedKeyProcessorSupplier;
+import io.splashdam.streams.processor.api.WrappedProcessorSupplier;
 import io.splashdam.streams.state.Stores;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -190,10 +206,9 @@ class LateJoinIT {
         }
     }
 
-    private static void price(StreamsBuilder builder, UnaryOperator<KStream<String, String>> before) {
+    private static void price(StreamsBuilder builder, KStream<String, String> orders) {
         var versions = Stores.persistentVersionedKeyValueStore("prices", Duration.ofMillis(50));
-        before.apply(builder.stream("in"))
-                .leftJoin(
+        orders.leftJoin(
                         builder.table("prices", Materialized.<String, String>as(versions)),
                         (order, price) -> order + price)
                 .to("out");
@@ -209,7 +224,7 @@ class LateJoinIT {
             rig.lines.writeByKey("prices", "a", "@9", nextYearMs);
             rig.lines.writeByKey("prices", "a", "@2", 110);
             rig.lines.writeByKey("prices", "b", "@3", 120);
-            try (KafkaStreams first = rig.start(mode, builder -> price(builder, UnaryOperator.identity()))) {
+            try (KafkaStreams first = rig.start(mode, builder -> price(builder, builder.stream("in")))) {
                 catchUp(first);
             }
             List.of("a", "b", "c").forEach(key -> rig.lines.writeByKey("in", key, key, 130));
@@ -218,7 +233,7 @@ class LateJoinIT {
 
             KafkaStreams app = rig.start(
                     mode,
-                    builder -> price(builder, UnaryOperator.identity()),
+                    builder -> price(builder, builder.stream("in")),
                     "state.dir",
                     temp.resolve(isStateLost ? "new" : "").toString());
             catchUp(app);
@@ -236,7 +251,10 @@ class LateJoinIT {
             rig.lines.writeByKey("prices", "k", "@2", 200);
             rig.lines.writeByKey("prices", "k", "@3", 900);
 
-            rig.start(Mode.EMBEDDED, builder -> price(builder, orders -> orders.delay(Duration.ofMillis(200))));
+            rig.start(
+                    Mode.EMBEDDED,
+                    builder ->
+                            price(builder, builder.<String, String>stream("in").delay(Duration.ofMillis(200))));
 
             Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("order@1"));
         }
@@ -251,10 +269,174 @@ class LateJoinIT {
             rig.lines.writeByKey("in", "k", "new", 100);
             rig.lines.writeByKey("in", "k", "old", 10);
 
-            KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> price(builder, UnaryOperator.identity()));
+            KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> price(builder, builder.stream("in")));
             catchUp(app);
 
             assertThat(rig.lines.values("out")).containsExactly("new@6");
+            assertThat(app.droppedRecords())
+                    .extracting(DroppedRecords::cause)
+                    .containsExactly(DroppedRecords.Cause.LATE);
+        }
+    }
+
+    private static KStream<String, String> held(StreamsBuilder builder, String holder) {
+        KStream<String, String> orders = builder.stream("in");
+        Duration wait = Duration.ofMillis(10);
+        return switch (holder) {
+            case "leftJoin" ->
+                orders.leftJoin(
+                        builder.stream("others"),
+                        (order, other) -> order,
+                        JoinWindows.ofTimeDifferenceWithNoGrace(wait));
+            case "suppress" ->
+                orders.toTable()
+                        .suppress(Suppressed.untilTimeLimit(wait, Suppressed.BufferConfig.unbounded()))
+                        .toStream();
+            case "final results" ->
+                orders.groupByKey()
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(wait))
+                        .emitStrategy(EmitStrategy.onWindowClose())
+                        .reduce(String::concat)
+                        .toStream((window, order) -> window.key())
+                        .repartition(Repartitioned.with(Serdes.String(), Serdes.String()));
+            default ->
+                orders.leftJoin(
+                        builder.table(
+                                "others",
+                                Materialized.<String, String>as(
+                                        Stores.persistentVersionedKeyValueStore("others", Duration.ofHours(1)))),
+                        (order, other) -> order,
+                        Joined.<String, String, String>as("other").withGracePeriod(wait));
+        };
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"leftJoin", "suppress", "final results", "grace period"})
+    void historyOfATableWaitsForARecordThatTimeReleases(String holder) throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("prices", "others");
+            rig.lines.writeByKey("prices", "k", "@1", 100);
+            rig.lines.writeByKey("in", "k", "order", 110);
+            rig.lines.writeByKey("prices", "k", "@2", 200);
+            rig.lines.writeByKey("prices", "k", "@3", 900);
+            KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> price(builder, held(builder, holder)));
+            catchUp(app);
+
+            assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+
+            assertThat(rig.lines.values("out")).containsExactly("order@1");
+        }
+    }
+
+    private static void priceAfterGracePeriod(StreamsBuilder builder, boolean hasWatermarks) {
+        var versions = Stores.persistentVersionedKeyValueStore("prices", Duration.ofMillis(50));
+        Consumed<String, String> orders = Consumed.as("orders");
+        builder.stream(
+                        "in",
+                        hasWatermarks ? orders.withWatermarks(Watermarks.outOfOrderness(Duration.ofMillis(5))) : orders)
+                .join(
+                        builder.table("prices", Materialized.<String, String>as(versions)),
+                        (order, price) -> order + price,
+                        Joined.<String, String, String>as("priced").withGracePeriod(Duration.ofMillis(20)))
+                .to("out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "STANDALONE, false"})
+    void recordInItsGracePeriodIsJoinedBeforeTheHistoryEnds(Mode mode, boolean hasWatermarks) throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("prices");
+            rig.lines.writeByKey("prices", "k", "@1", 100);
+            rig.lines.writeByKey("in", "k", "first", 110);
+            rig.lines.writeByKey("in", "k", "second", 111);
+            // The history now begins at 110, so a correction for that time is still accepted.
+            rig.lines.writeByKey("prices", "k", "@3", 160);
+            rig.lines.writeByKey("prices", "k", "@2", 110);
+            try (KafkaStreams first = rig.start(mode, builder -> priceAfterGracePeriod(builder, hasWatermarks))) {
+                catchUp(first);
+                assertThat(rig.lines.values("out")).isEmpty();
+            }
+            rig.lines.writeByKey("prices", "k", "@4", 900);
+
+            KafkaStreams app = rig.start(mode, builder -> priceAfterGracePeriod(builder, hasWatermarks));
+            catchUp(app);
+
+            assertThat(rig.lines.values("out")).containsExactly("first@2", "second@2");
+            assertThat(app.droppedRecords()).isEmpty();
+        }
+    }
+
+    /** Appends "!" to the results of the join. */
+    public static final class Exclaiming implements ProcessorWrapper {
+        @Override
+        public <K, V, K2, V2> WrappedProcessorSupplier<K, V, K2, V2> wrapProcessorSupplier(
+                String name, ProcessorSupplier<K, V, K2, V2> supplier) {
+            return name.equals("priced") ? () -> exclaiming(supplier.get()) : ProcessorWrapper.asWrapped(supplier);
+        }
+
+        @Override
+        public <K, V, V2> WrappedFixedKeyProcessorSupplier<K, V, V2> wrapFixedKeyProcessorSupplier(
+                String name, FixedKeyProcessorSupplier<K, V, V2> supplier) {
+            return ProcessorWrapper.asWrappedFixedKey(supplier);
+        }
+
+        @SuppressWarnings("unchecked")
+        private static <K, V, K2, V2> Processor<K, V, K2, V2> exclaiming(Processor<K, V, K2, V2> join) {
+            return new Processor<>() {
+                @Override
+                public void init(ProcessorContext<K2, V2> context) {
+                    Class<?> type = ProcessorContext.class;
+                    join.init((ProcessorContext<K2, V2>) Proxy.newProxyInstance(
+                            type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                                if (arguments != null && arguments[0] instanceof Record<?, ?> result) {
+                                    arguments[0] = result.withValue(result.value() + "!");
+                                }
+                                return method.invoke(context, arguments);
+                            }));
+                }
+
+                @Override
+                public void process(Record<K, V> order) {
+                    join.process(order);
+                }
+            };
+        }
+    }
+
+    @Test
+    void recordThatTheTableReleasesPassesTheWrapperOfTheJoin() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("prices");
+            rig.lines.writeByKey("prices", "k", "@1", 100);
+            rig.lines.writeByKey("in", "k", "order", 110);
+            rig.lines.writeByKey("prices", "k", "@2", 900);
+            Properties settings = rig.settings("processor.wrapper.class", Exclaiming.class);
+            StreamsBuilder builder = new StreamsBuilder(new TopologyConfig(new StreamsConfig(settings)));
+            priceAfterGracePeriod(builder, false);
+
+            catchUp(rig.start(Mode.EMBEDDED, builder.build(), settings));
+
+            assertThat(rig.lines.values("out")).containsExactly("order@1!");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordBeforeTheHistoryHasNoGracePeriod(boolean isRestarted) throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("prices");
+            rig.lines.writeByKey("prices", "k", "@1", 100);
+            rig.lines.writeByKey("prices", "k", "@2", 900);
+            KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> priceAfterGracePeriod(builder, false));
+            catchUp(app);
+            if (isRestarted) {
+                app.close();
+                app = rig.start(Mode.EMBEDDED, builder -> priceAfterGracePeriod(builder, false));
+            }
+
+            rig.lines.writeByKey("in", "k", "old", 110);
+            catchUp(app);
+
             assertThat(app.droppedRecords())
                     .extracting(DroppedRecords::cause)
                     .containsExactly(DroppedRecords.Cause.LATE);

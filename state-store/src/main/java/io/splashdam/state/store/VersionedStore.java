@@ -169,7 +169,17 @@ public final class VersionedStore {
             throw new IllegalArgumentException(
                     "Expected a time of at least 0 for a version of store " + store.name() + ", but found " + timeMs);
         }
-        return timeMs < storeSegments.streamTimeMs() - retentionMs;
+        return timeMs < historyStartMs();
+    }
+
+    /** Returns the earliest time that is not {@linkplain #isTooOld too old}, or 0. */
+    public long historyStartMs() {
+        return Math.max(0, streamTimeMs() - retentionMs);
+    }
+
+    /** Returns what {@link #historyStartMs} will return after a version with this time has been put. */
+    public long historyStartAfterPutMs(long timeMs) {
+        return Math.max(historyStartMs(), store.time().timeOf(timeMs) - retentionMs);
     }
 
     /**

@@ -101,7 +101,8 @@ public class Joined<K, V1, V2> {
 
     /**
      * Holds each record back until stream time has passed its timestamp by the grace period (KIP-923). The table must
-     * be versioned, with a history retention of at least this length.
+     * be versioned, with a history retention of at least this length. With {@code processing.order=time}, a record is
+     * joined earlier if the table's history is about to pass it.
      */
     public Joined<K, V1, V2> withGracePeriod(@Nullable Duration gracePeriod) {
         return new Joined<>(keySerde, leftValueSerde, rightValueSerde, name, gracePeriod);

@@ -54,7 +54,7 @@ final class StreamTableJoins {
                     .addStore(
                             new StoreSpec(buffer, ValueLayout.PLAIN, true),
                             StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde()));
-            operator = GraceBuffer.of(held, operator);
+            operator = GraceBuffer.of(held, view, operator);
             stores.add(0, buffer);
         }
         graph.add(new ProcessorNode(name, List.of(parent), new TableJoin(operator), stores));

@@ -38,10 +38,12 @@ public final class Output {
     }
 
     /** Receives the records of an output instead of its children, and passes them on with {@link #deliver}. */
-    @FunctionalInterface
     public interface Interceptor {
         /** Receives a record for one child, or for {@link Output#ALL_CHILDREN}. */
         void intercept(Row row, int child);
+
+        /** Implements {@link Output#callOperator}. */
+        void callOperator(Runnable call);
     }
 
     /**
@@ -88,6 +90,15 @@ public final class Output {
     /** Sets the receiver of everything that is forwarded from now on. */
     public void setInterceptor(Interceptor receiver) {
         interceptor = receiver;
+    }
+
+    /** Runs code of this output's operator that may forward records, but is not called by a method of {@link Operator}. */
+    public void callOperator(Runnable call) {
+        if (interceptor == null) {
+            call.run();
+        } else {
+            interceptor.callOperator(call);
+        }
     }
 
     /** Returns the index of a child for {@link #forward(Row, int)}, or -1 if there is no such child. */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by the task's thread. The wrapper's records have no replaced values, so these are kept here meanwhile.
  */
-final class WrappedOperator implements Operator {
+final class WrappedOperator implements Operator, Output.Interceptor {
     private final Output output;
     private final Operator operator;
     private final Operator wrapper;
@@ -43,7 +43,7 @@ final class WrappedOperator implements Operator {
     WrappedOperator(OperatorContext context, Operator operator, OperatorFactory wrapper) {
         this.output = context.output();
         this.operator = operator;
-        output.setInterceptor(this::intercept);
+        output.setInterceptor(this);
         this.wrapper = OperatorAsProcessor.initializing(this, () -> wrapper.create(context));
     }
 
@@ -64,10 +64,11 @@ final class WrappedOperator implements Operator {
     /** Processes a record that the wrapper has passed on. */
     void process(Record<?, ?> record) {
         Row row = asChange(record, entering);
-        run(() -> operator.process(row));
+        callOperator(() -> operator.process(row));
     }
 
-    private void intercept(Row row, int child) {
+    @Override
+    public void intercept(Row row, int child) {
         BiConsumer<Record<Object, Object>, @Nullable String> toWrapper = forwarder;
         if (!isInOperator || toWrapper == null) {
             output.deliver(leaving == null ? row : asChange(ProcessorOperator.record(row), leaving), child);
@@ -97,7 +98,8 @@ final class WrappedOperator implements Operator {
                 original != null && original.isSuperseded());
     }
 
-    private void run(Runnable call) {
+    @Override
+    public void callOperator(Runnable call) {
         ask(() -> {
             call.run();
             return false;
@@ -116,7 +118,7 @@ final class WrappedOperator implements Operator {
 
     @Override
     public void flush() {
-        run(operator::flush);
+        callOperator(operator::flush);
         wrapper.flush();
     }
 

@@ -23,7 +23,7 @@ final class Observers {
     private final PipelineGraph graph;
     private final Map<Node, TopologyNode> nodes = new HashMap<>();
     private final Set<Node> ordered;
-    private final Set<Node> beforeStreamJoins;
+    private final Set<Node> beforeJoinsByTime;
 
     private record Node(Part part, String name) {
         String label() {
@@ -40,9 +40,9 @@ final class Observers {
                 nodes.keySet().stream().filter(this::observes).toList(),
                 node -> Stream.of(before(node), writersOfStores(node), clockSources(node))
                         .flatMap(each -> each));
-        this.beforeStreamJoins = Reachable.from(
+        this.beforeJoinsByTime = Reachable.from(
                 nodes.keySet().stream()
-                        .filter(this::joinsStreams)
+                        .filter(this::joinsByTime)
                         .flatMap(this::before)
                         .toList(),
                 this::before);
@@ -65,16 +65,24 @@ final class Observers {
                 && part.subTopology().childrenOf(node).stream().anyMatch(child -> needsOrder(part, child.name()));
     }
 
-    /** Returns true if a node holds records until event time releases them, and they reach a join of two streams. */
-    boolean releasesToStreamJoin(Part part, String node) {
-        return beforeStreamJoins.contains(new Node(part, node)) && releasesByEventTime(new Node(part, node));
+    /** Returns true if a node holds records until event time releases them, and they reach a {@linkplain #joinsByTime join by time}. */
+    boolean releasesToJoinByTime(Part part, String node) {
+        return beforeJoinsByTime.contains(new Node(part, node)) && releasesByEventTime(new Node(part, node));
     }
 
-    private boolean joinsStreams(Node node) {
+    /** Returns true for a join with another stream or with a versioned table. Both delete old partners as time advances. */
+    private boolean joinsByTime(Node node) {
+        if (nodes.get(node) instanceof ProcessorNode join && join.operator().joinsWithTable()) {
+            return hasVersions(node);
+        }
         ProcessorTopology topology = node.part.application().topology();
         return stores(node)
                 .anyMatch(store -> store.shape().retainsDuplicates()
                         && !topology.storeSerdes(store.name()).windows().isEmpty());
+    }
+
+    private boolean hasVersions(Node node) {
+        return stores(node).anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED);
     }
 
     /** Describes the joins with a table whose records are released at a moment that the input does not determine. */
@@ -84,7 +92,7 @@ final class Observers {
                         && join.operator().joinsWithTable()
                         && !join.stores().isEmpty())
                 .map(join -> new Node(part, join.name()))
-                .filter(join -> stores(join).noneMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED))
+                .filter(join -> !hasVersions(join))
                 .flatMap(
                         join -> Reachable.from(before(join).toList(), this::before).stream()
                                 .filter(this::leavesOrder)

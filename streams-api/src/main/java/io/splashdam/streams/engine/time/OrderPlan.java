@@ -249,13 +249,13 @@ public final class OrderPlan {
 
     /**
      * Returns true if stream time waits for the records that a node holds. It waits for those that event time releases only
-     * before a join of two streams, which would delete their partners (ADR 99).
+     * before a join with a stream or a versioned table, which would delete their partners (ADR 99).
      */
     boolean holdsStreamTime(Part part, TopologyNode node) {
         return node instanceof ProcessorNode processor
                 && (processor.operator().orderUse() == OrderUse.DELAYS
                         ? observers.needsOrder(part, node.name())
-                        : observers.releasesToStreamJoin(part, node.name()));
+                        : observers.releasesToJoinByTime(part, node.name()));
     }
 
     public PipelineGraph graph() {
@@ -324,11 +324,11 @@ public final class OrderPlan {
         return isSequenced(subTopology) && observers.releasesToObservers(part(subTopology), node);
     }
 
-    /** Returns true if a join of two streams waits for records that event time releases in this application. */
+    /** Returns true if a join waits for records that event time releases in this application. */
     public boolean hasHoldsBeforeJoins() {
         return parts.values().stream()
                 .anyMatch(part -> part.subTopology().nodes().stream()
-                        .anyMatch(node -> observers.releasesToStreamJoin(part, node.name())));
+                        .anyMatch(node -> observers.releasesToJoinByTime(part, node.name())));
     }
 
     /** Returns true if the time of these tasks depends on watermarks or on held records. */

@@ -146,13 +146,17 @@ final class OperatorTree {
         return table;
     }
 
-    /** The history of a left join covers the input, because Kafka Streams joins older records with null; see LateJoinIT. */
+    /**
+     * Kafka Streams joins records before the history with null, and lets the history pass records in their grace period; see
+     * LateJoinIT. The history is therefore short only for an inner join without a grace period.
+     */
     private KStream<String, String> joinWithVersions(KStream<String, String> stream) {
         boolean isLeft = random.nextBoolean();
-        Duration history = isLeft ? Duration.ofHours(1) : Duration.ofSeconds(2);
+        boolean hasGrace = isLeft || random.nextBoolean();
+        Duration history = hasGrace ? Duration.ofHours(1) : Duration.ofSeconds(2);
         KTable<String, String> table = builder.table(
                 name("table"), Materialized.as(Stores.persistentVersionedKeyValueStore(name("store"), history)));
-        var joined = Joined.<String, String, String>as(name("join")).withGracePeriod(grace());
+        var joined = Joined.<String, String, String>as(name("join")).withGracePeriod(hasGrace ? grace() : null);
         return isLeft ? stream.leftJoin(table, Values::combine, joined) : stream.join(table, Values::combine, joined);
     }
 

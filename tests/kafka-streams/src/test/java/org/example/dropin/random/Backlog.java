@@ -2,6 +2,7 @@ package org.example.dropin.random;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,6 +41,8 @@ public final class Backlog {
     private static final int EARLY_BEFORE_MS = 500;
 
     private static final int MAX_DELAY_MS = 30;
+
+    private static final String SIDE_OF_TABLE_JOIN = "KTABLE-JOIN(THIS|OTHER)-\\d+|.*-join-(this|other)";
 
     final Topology topology;
     private final Choices choices;
@@ -149,6 +152,23 @@ public final class Backlog {
     private static Stream<String> sourceTopics(TopologyDescription.Subtopology subTopology) {
         return subTopology.nodes().stream()
                 .flatMap(node -> node instanceof TopologyDescription.Source source ? source.topicSet().stream() : null);
+    }
+
+    /** Returns true if the records of one source reach both sides of a join of two tables. */
+    public boolean joinsRelatedTables() {
+        return topology.describe().subtopologies().stream()
+                .flatMap(subTopology -> subTopology.nodes().stream())
+                .map(node -> List.copyOf(node.predecessors()))
+                .filter(sides -> sides.size() == 2 && sides.get(0).name().matches(SIDE_OF_TABLE_JOIN))
+                .anyMatch(sides -> !Collections.disjoint(sources(sides.get(0)), sources(sides.get(1))));
+    }
+
+    private static List<String> sources(TopologyDescription.Node node) {
+        return node.predecessors().isEmpty()
+                ? List.of(node.name())
+                : node.predecessors().stream()
+                        .flatMap(parent -> sources(parent).stream())
+                        .toList();
     }
 
     Properties settings(Map<String, String> ofRun) {

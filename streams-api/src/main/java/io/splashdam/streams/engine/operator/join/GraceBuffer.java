@@ -9,9 +9,12 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.OperatorFailureHandler;
+import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.BufferedChange;
+import io.splashdam.streams.engine.operator.table.TableHistory;
+import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.HeldTimes;
@@ -26,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * taken into account (KIP-923). A record is joined when stream time or the watermark has passed its timestamp by {@code graceMs}.
  * Records are joined in the order of their timestamps and keys. A record that arrives after this delay is joined at
  * once.
+ *
+ * <p>The delay also ends before the table's history passes a record. No change can affect the result after that, and the
+ * version that the record needs would be gone. Kafka Streams waits for the next record of the stream, and loses the match.
  *
  * <pre>
  *   0:1 time:8 key number:4   ─► {@link BufferedChange}, as in Kafka Streams
@@ -45,6 +51,7 @@ public final class GraceBuffer implements Operator {
     private final Codec<?> valueSerde;
     private final long graceMs;
     private final EventClock clock;
+    private final List<TableHistory> histories;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private boolean isRestored;
@@ -56,7 +63,7 @@ public final class GraceBuffer implements Operator {
     /** No delayed record has a timestamp before this one. */
     private long firstHeldMs;
 
-    private GraceBuffer(OperatorContext context, GraceConfig held, Operator join) {
+    private GraceBuffer(OperatorContext context, GraceConfig held, TableView table, Operator join) {
         this.name = context.name();
         this.operatorFailureHandler = context.failureHandler();
 
@@ -67,6 +74,10 @@ public final class GraceBuffer implements Operator {
         this.graceMs = held.graceMs();
         this.clock = context.clock();
         clock.declareHeld(this::oldestHeldMs);
+        this.histories = TableHistory.of(context, table);
+        Output output = context.output();
+        histories.forEach(
+                history -> history.beforeAdvance(startMs -> output.callOperator(() -> releaseBefore(startMs))));
     }
 
     /**
@@ -84,8 +95,8 @@ public final class GraceBuffer implements Operator {
      *
      * @param join the join, which gets the records after the delay
      */
-    public static OperatorFactory of(GraceConfig held, OperatorFactory join) {
-        return context -> new GraceBuffer(context, held, join.create(context));
+    public static OperatorFactory of(GraceConfig held, TableView table, OperatorFactory join) {
+        return context -> new GraceBuffer(context, held, table, join.create(context));
     }
 
     @Override
@@ -105,6 +116,18 @@ public final class GraceBuffer implements Operator {
         restore();
         streamTimeMs = Math.max(streamTimeMs, watermarkMs);
         return latestMs != TaskProgress.NONE && release();
+    }
+
+    private void releaseBefore(long historyStartMs) {
+        restore();
+        if (endOfDelaysBefore(historyStartMs) > streamTimeMs) {
+            onWatermark(endOfDelaysBefore(historyStartMs));
+        }
+    }
+
+    /** Returns the stream time at which all records before a time are due. */
+    private long endOfDelaysBefore(long timeMs) {
+        return timeMs > 0 ? timeMs - 1 + graceMs : TaskProgress.NONE;
     }
 
     private long oldestHeldMs() {
@@ -200,12 +223,13 @@ public final class GraceBuffer implements Operator {
         return ByteBuffer.allocate(KEY_AT).putLong(1, timeMs).array();
     }
 
-    /** Finds the stream time of an earlier run. It is the time of the latest record, which is still being delayed. */
+    /** Finds the stream time of an earlier run. It follows from the latest delayed record, and from the table. */
     private void restore() {
         if (isRestored) {
             return;
         }
         isRestored = true;
+        histories.forEach(history -> streamTimeMs = Math.max(streamTimeMs, endOfDelaysBefore(history.startMs())));
         try (StateCursor cursor = store.all()) {
             while (cursor.next()) {
                 advance(BufferedChange.read(cursor.value(), store.name()).timestampMs());

@@ -1,8 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
-import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.RawStore;
-import io.splashdam.state.store.VersionedStore;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
@@ -12,6 +10,7 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.table.TableHistory;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import java.util.List;
@@ -31,8 +30,8 @@ public final class StreamTableJoin implements Operator {
     private final @Nullable BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf;
     private final EarlyRecords early;
 
-    /** The versioned stores of the table. Empty if late records are joined with null, as in Kafka Streams. */
-    private final List<VersionedStore> histories;
+    /** Empty if the table has no versions, or if late records are joined with null as in Kafka Streams. */
+    private final List<TableHistory> histories;
 
     private final boolean isLeft;
     private final Joiner joiner;
@@ -57,10 +56,7 @@ public final class StreamTableJoin implements Operator {
         List<RawStore> stores =
                 keyOf == null ? table.stores().stream().map(context::store).toList() : List.of();
         this.early = new EarlyRecords(stores, drops);
-        this.histories = stores.stream()
-                .filter(store -> store.time().hasClock() && store.spec().shape().kind() == StoreShape.Kind.VERSIONED)
-                .map(VersionedStore::new)
-                .toList();
+        this.histories = keyOf == null ? TableHistory.of(context, table) : List.of();
         this.keyOf = keyOf;
         this.isLeft = isLeft;
         this.joiner = joiner;
@@ -110,7 +106,7 @@ public final class StreamTableJoin implements Operator {
 
     /** Returns true if the table no longer knows whether it had a row at a time. */
     private boolean isBeforeHistory(long timeMs) {
-        return !histories.isEmpty() && histories.stream().anyMatch(history -> history.isTooOld(timeMs));
+        return !histories.isEmpty() && histories.stream().anyMatch(history -> timeMs < history.startMs());
     }
 
     @Override

@@ -54,6 +54,8 @@ public final class TableState {
     /** The versions of the store's entries. Null if the store has only the last value of each key. */
     private final @Nullable VersionedStore versions;
 
+    private final @Nullable TableHistory history;
+
     private final Codec<?> keySerde;
     private final StoreValues values;
     private final Output output;
@@ -76,6 +78,7 @@ public final class TableState {
         this.expiry = expiry(context, this.store);
         this.versions =
                 this.store.spec().shape().kind() == StoreShape.Kind.VERSIONED ? new VersionedStore(this.store) : null;
+        this.history = versions == null ? null : TableHistory.of(context, this.store);
         this.keySerde = context.keyCodec(store.name(), store.keySerde());
         this.values = new StoreValues(this.store, context.valueCodec(store.name(), store.valueSerde()));
         this.output = context.output();
@@ -90,7 +93,7 @@ public final class TableState {
         }
         this.expiresAtOnce = expiry != null && context.areResultsObserved() && context.isOrderOfTime();
         if (expiresAtOnce) {
-            context.punctuations().addExpiration(context.name(), this::deleteAllExpired);
+            context.punctuations().addExpiration(context.name(), () -> output.callOperator(this::deleteAllExpired));
         }
     }
 
@@ -214,6 +217,7 @@ public final class TableState {
     private long putVersion(VersionedStore into, int slot, Field next, long timestampMs) {
         int prefixBytes = VersionedStore.prefixBytes();
         Field bytes = next.isNull() ? next : next.serialized(values.codec(), value);
+        Objects.requireNonNull(history).beforePut(timestampMs);
         return into.put(
                 store.arena(),
                 store.keyAt(slot) + prefixBytes,

@@ -155,15 +155,14 @@ class RandomBacklogIT {
             System.out.println("Kafka Streams cannot run seed " + seed + ": " + stackTrace(e));
             return List.of(Mode.APACHE);
         }
-        // After a restart, unmatched records of a join can be forwarded some records earlier than without it.
-        boolean hasOuterJoin = backlog.toString().matches("(?s).*(OUTERSHARED|shared-join).*");
         List<Mode> failed = new ArrayList<>();
         StringBuilder report = new StringBuilder();
         for (Mode mode : MODES) {
             String difference;
             try {
-                Map<String, List<String>> compared = new TreeMap<>(
-                        mode == Mode.CHANGED && hasOuterJoin ? run(Mode.RESTARTED, seed, backlog) : expected);
+                Mode reference = reference(mode, backlog);
+                Map<String, List<String>> compared =
+                        new TreeMap<>(reference == Mode.APACHE ? expected : run(reference, seed, backlog));
                 compared.keySet().removeIf(name -> mode == Mode.CHANGED && name.startsWith("calls"));
                 difference = difference(compared, run(mode, seed, backlog));
             } catch (Exception e) {
@@ -178,6 +177,19 @@ class RandomBacklogIT {
             System.out.println("Seed " + seed + " differs. Repeat it with: " + command(seed) + "\n" + backlog + report);
         }
         return failed;
+    }
+
+    /** Returns the mode whose results another one must have. */
+    private static Mode reference(Mode mode, Backlog backlog) {
+        // After a restart, unmatched records of a join can be forwarded some records earlier than without it.
+        if (mode == Mode.CHANGED && backlog.toString().matches("(?s).*(OUTERSHARED|shared-join).*")) {
+            return Mode.RESTARTED;
+        }
+        // Our own artifact forwards the deletions that Kafka Streams loses in such a join; see TableChangesIT.
+        if (mode != Mode.RELOCATED_OVER_TCP && backlog.joinsRelatedTables()) {
+            return mode == Mode.EMBEDDED_WITH_TOPICS ? Mode.EMBEDDED_WITH_LOCAL_EXCHANGE : Mode.EMBEDDED_WITH_TOPICS;
+        }
+        return Mode.APACHE;
     }
 
     private List<Mode> modesThatAccept(long seed) throws Exception {
@@ -264,8 +276,10 @@ class RandomBacklogIT {
     /** Tests for the differences of {@code processing.order=time} that docs/compatibility.md lists. */
     private static boolean differsOnPurpose(Backlog backlog, String exchange) {
         String inMemory = "local".equals(exchange) ? "|-repartition|-subscription-" : "";
-        return backlog.toString()
-                .matches("(?si).*(OUTERSHARED|shared-join|session|table-table join" + inMemory + ").*");
+        String steps = backlog.toString();
+        boolean mayPassHistory = steps.contains("history=20 ") && steps.contains("stream-table join");
+        return mayPassHistory
+                || steps.matches("(?si).*(OUTERSHARED|shared-join|session|table-table join" + inMemory + ").*");
     }
 
     /** Chooses settings that must not change a result. */
