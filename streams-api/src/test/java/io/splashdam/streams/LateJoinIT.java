@@ -10,6 +10,7 @@ import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.StreamJoined;
@@ -251,10 +252,7 @@ class LateJoinIT {
             rig.lines.writeByKey("prices", "k", "@2", 200);
             rig.lines.writeByKey("prices", "k", "@3", 900);
 
-            rig.start(
-                    Mode.EMBEDDED,
-                    builder ->
-                            price(builder, builder.<String, String>stream("in").delay(Duration.ofMillis(200))));
+            rig.start(Mode.EMBEDDED, builder -> price(builder, held(builder, "delay")));
 
             Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("order@1"));
         }
@@ -288,6 +286,8 @@ class LateJoinIT {
                         builder.stream("others"),
                         (order, other) -> order,
                         JoinWindows.ofTimeDifferenceWithNoGrace(wait));
+            // A delay counts from the timestamp.
+            case "delay" -> orders.delay(Duration.ofMillis(System.currentTimeMillis() + 500));
             case "suppress" ->
                 orders.toTable()
                         .suppress(Suppressed.untilTimeLimit(wait, Suppressed.BufferConfig.unbounded()))
@@ -325,6 +325,38 @@ class LateJoinIT {
             assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
 
             assertThat(rig.lines.values("out")).containsExactly("order@1");
+        }
+    }
+
+    /** A hold must not return to its own join through a repartitioning, or reach another reader of a versioned table. */
+    @ParameterizedTest
+    @CsvSource({"grace period, true, true", "leftJoin, true, false", "delay, true, true", "delay, false, true"})
+    void windowsDoNotWaitForARecordThatCannotReachThem(String holder, boolean isVersioned, boolean isJoinedAgain)
+            throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("prices", "others", "busy");
+            rig.lines.writeByKey("prices", "k", "@1", 100);
+            rig.lines.writeByKey("in", "k", "held", 101);
+            for (int timeMs = 200; timeMs <= 500; timeMs += 100) {
+                rig.lines.writeByKey(isJoinedAgain ? "in" : "busy", "k", "" + timeMs, timeMs);
+            }
+
+            rig.start(Mode.EMBEDDED, builder -> {
+                var versions = Stores.persistentVersionedKeyValueStore("prices", Duration.ofMillis(50));
+                KTable<String, String> prices =
+                        isVersioned ? builder.table("prices", Materialized.as(versions)) : builder.table("prices");
+                KStream<String, String> joined = held(builder, holder).join(prices, (order, price) -> order);
+                (isJoinedAgain ? joined.selectKey((key, order) -> key) : builder.<String, String>stream("busy"))
+                        .join(prices, String::concat)
+                        .groupByKey()
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                        .emitStrategy(EmitStrategy.onWindowClose())
+                        .reduce(String::concat)
+                        .toStream((window, order) -> window.key())
+                        .to("out");
+            });
+
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).contains("200@1", "300@1"));
         }
     }
 

@@ -318,7 +318,7 @@ public final class TaskBuilder {
                             part.stores().stream().anyMatch(spec -> spec.name().equals(name)))
                     .forEach(name -> stores.store(name)
                             .time()
-                            .setClock(taskProgress.clock().of(node.name())::timeOf));
+                            .setClock(taskProgress.clock().ofStore(name, node.name())));
         }
         if (environment.order().isBackfill() && closesByTime(node)) {
             taskProgress.clock().of(node.name()).stop(taskProgress.operatorTimes());

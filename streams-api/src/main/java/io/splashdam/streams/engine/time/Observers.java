@@ -59,6 +59,13 @@ final class Observers {
                 .contains(start);
     }
 
+    /** Returns the sinks of a source's own part whose records reach it through topics. */
+    Stream<String> sinksBefore(Part part, SourceNode source) {
+        return Reachable.from(List.of(new Node(part, source.name())), this::before).stream()
+                .filter(node -> node.part.equals(part) && nodes.get(node) instanceof SinkNode)
+                .map(Node::name);
+    }
+
     /** Returns true if a node holds records until event time releases them, and a later node needs their order. */
     boolean releasesToObservers(Part part, String node) {
         return releasesByEventTime(new Node(part, node))

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Says where one application has to keep the order of its pipeline (ADR 97). Topics have their names in its topology.
@@ -256,6 +257,11 @@ public final class OrderPlan {
                 && (processor.operator().orderUse() == OrderUse.DELAYS
                         ? observers.needsOrder(part, node.name())
                         : observers.releasesToJoinByTime(part, node.name()));
+    }
+
+    /** Returns the sinks of a sub-topology whose records return to one of its sources. */
+    Stream<String> sinksBefore(SubTopology part, SourceNode source) {
+        return observers.sinksBefore(part(part.id()), source);
     }
 
     public PipelineGraph graph() {

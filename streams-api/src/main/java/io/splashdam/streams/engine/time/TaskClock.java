@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.time.Sequencer.DelayedHold;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Reachable;
@@ -16,9 +17,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaskClock {
     private final Map<String, EventClock> clocks = new HashMap<>();
+
+    /** The clocks of the nodes that use each versioned store. */
+    private final Map<String, List<EventClock>> usersOfVersions = new HashMap<>();
+
     private final List<Step> upstreamFirst = new ArrayList<>();
     private final CombinedWatermark inputs = new CombinedWatermark();
     private final Sequencer sequencer;
@@ -112,7 +119,7 @@ public final class TaskClock {
         }
         // Nothing is known about holds before the first advance.
         clocks.values().forEach(clock -> clock.heldBeforeMs = WatermarkInput.NONE);
-        connect(part);
+        connect(part, plan);
         Set<EventClock> ordered = new LinkedHashSet<>();
         part.nodes().forEach(node -> addWithInputs(of(node.name()), ordered));
         Map<String, TopologyNode> nodes = new HashMap<>();
@@ -137,30 +144,49 @@ public final class TaskClock {
         stages.addAll(byNumber.values());
     }
 
-    private void connect(SubTopology part) {
+    private void connect(SubTopology part, OrderPlan plan) {
+        part.stores().stream()
+                .filter(store -> store.shape().kind() == StoreShape.Kind.VERSIONED)
+                .forEach(store -> usersOfVersions.put(
+                        store.name(),
+                        usersOf(part, List.of(store.name()))
+                                .map(user -> of(user.name()))
+                                .toList()));
         part.nodes()
                 .forEach(node ->
                         node.parents().forEach(parent -> of(node.name()).inputs.add(of(parent))));
+        Map<String, List<EventClock>> returning = new HashMap<>();
+        part.sources()
+                .forEach(source -> returning.put(
+                        source.name(),
+                        plan.sinksBefore(part, source).map(this::of).toList()));
+        Function<EventClock, Stream<EventClock>> awaited =
+                clock -> returning.getOrDefault(clock.node, clock.inputs).stream();
         for (TopologyNode node : part.nodes()) {
             EventClock clock = of(node.name());
             parentsOfStores(part, node).map(this::of).forEach(input -> {
-                // A node cannot wait for one that waits for it.
+                // A node cannot wait for one that waits for it, not even through a topic. The hold would never end.
                 if (!clock.inputs.contains(input)
-                        && !Reachable.from(List.of(input), each -> each.inputs.stream())
-                                .contains(clock)) {
+                        && !Reachable.from(List.of(input), awaited).contains(clock)) {
                     clock.inputs.add(input);
                 }
             });
         }
     }
 
-    /** A store has one time, so the sides of a join or cogroup wait for each other's parents too. */
-    private static Stream<String> parentsOfStores(SubTopology part, TopologyNode node) {
+    /**
+     * A store has one time, so the sides of a join or cogroup wait for each other's parents too. The users of a versioned
+     * store do not, because its time delays no results; see {@link #ofStore}.
+     */
+    private Stream<String> parentsOfStores(SubTopology part, TopologyNode node) {
+        List<String> stores = new ArrayList<>(node instanceof ProcessorNode user ? user.stores() : List.of());
+        stores.removeAll(usersOfVersions.keySet());
+        return usersOf(part, stores).flatMap(other -> other.parents().stream());
+    }
+
+    private static Stream<? extends TopologyNode> usersOf(SubTopology part, List<String> stores) {
         return part.nodes().stream()
-                .filter(other -> node instanceof ProcessorNode one
-                        && other instanceof ProcessorNode two
-                        && !Collections.disjoint(one.stores(), two.stores()))
-                .flatMap(other -> other.parents().stream());
+                .filter(node -> node instanceof ProcessorNode user && !Collections.disjoint(user.stores(), stores));
     }
 
     private static void addWithInputs(EventClock clock, Set<EventClock> found) {
@@ -193,6 +219,22 @@ public final class TaskClock {
 
     public EventClock of(String node) {
         return Objects.requireNonNull(clocks.get(node), node);
+    }
+
+    /**
+     * Returns the {@linkplain EventClock#timeOf clock} of a node's store. The history of a versioned store waits for the
+     * records that are held before any of its users.
+     */
+    public LongUnaryOperator ofStore(String store, String node) {
+        EventClock own = of(node);
+        List<EventClock> users = usersOfVersions.getOrDefault(store, List.of());
+        return timestampMs -> {
+            long timeMs = own.timeOf(timestampMs);
+            for (int i = 0; i < users.size(); i++) {
+                timeMs = Math.min(timeMs, users.get(i).heldBeforeMs);
+            }
+            return timeMs;
+        };
     }
 
     /** Returns true if the task has the node, and that holds records. */
