@@ -277,6 +277,20 @@ class LateJoinIT {
         }
     }
 
+    /** Holds records with small timestamps for a moment. A delay counts from the timestamp. */
+    private static KStream<String, String> delayed(KStream<String, String> stream) {
+        return stream.delay(Duration.ofMillis(System.currentTimeMillis() + 1_500));
+    }
+
+    private static void writeFinalWindows(KStream<String, String> stream) {
+        stream.groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .reduce(String::concat)
+                .toStream((window, order) -> window.key())
+                .to("out");
+    }
+
     private static KStream<String, String> held(StreamsBuilder builder, String holder) {
         KStream<String, String> orders = builder.stream("in");
         Duration wait = Duration.ofMillis(10);
@@ -286,8 +300,7 @@ class LateJoinIT {
                         builder.stream("others"),
                         (order, other) -> order,
                         JoinWindows.ofTimeDifferenceWithNoGrace(wait));
-            // A delay counts from the timestamp.
-            case "delay" -> orders.delay(Duration.ofMillis(System.currentTimeMillis() + 500));
+            case "delay" -> delayed(orders);
             case "suppress" ->
                 orders.toTable()
                         .suppress(Suppressed.untilTimeLimit(wait, Suppressed.BufferConfig.unbounded()))
@@ -346,17 +359,91 @@ class LateJoinIT {
                 KTable<String, String> prices =
                         isVersioned ? builder.table("prices", Materialized.as(versions)) : builder.table("prices");
                 KStream<String, String> joined = held(builder, holder).join(prices, (order, price) -> order);
-                (isJoinedAgain ? joined.selectKey((key, order) -> key) : builder.<String, String>stream("busy"))
-                        .join(prices, String::concat)
-                        .groupByKey()
-                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
-                        .emitStrategy(EmitStrategy.onWindowClose())
-                        .reduce(String::concat)
-                        .toStream((window, order) -> window.key())
-                        .to("out");
+                writeFinalWindows(
+                        (isJoinedAgain ? joined.selectKey((key, order) -> key) : builder.<String, String>stream("busy"))
+                                .join(prices, String::concat));
             });
 
             Rig.eventually(() -> assertThat(rig.lines.values("out")).contains("200@1", "300@1"));
+        }
+    }
+
+    @Test
+    void holdDoesNotRunInACircleThroughTwoTables() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("prices", "taxes", "others");
+            rig.lines.writeByKey("prices", "k", "@1", 100);
+            rig.lines.writeByKey("taxes", "k", "%2", 100);
+            List.of(200, 300).forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
+
+            rig.start(Mode.EMBEDDED, builder -> {
+                KTable<String, String> prices = builder.table("prices");
+                KTable<String, String> taxes = builder.table("taxes");
+                writeFinalWindows(held(builder, "delay")
+                        .join(prices, String::concat)
+                        .selectKey((key, order) -> key)
+                        .join(taxes, String::concat));
+                builder.<String, String>stream("others")
+                        .join(taxes, String::concat)
+                        .selectKey((key, order) -> key)
+                        .join(prices, String::concat)
+                        .to("out");
+            });
+
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("200@1%2"));
+        }
+    }
+
+    @Test
+    void joinWaitsForARecordThatIsHeldInALoop() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("again");
+            rig.lines.writeByKey("again", "k", "+again", 99);
+            rig.lines.writeByKey("in", "k", "first", 100);
+            rig.lines.writeByKey("in", "k", "second", 200);
+
+            rig.start(Mode.EMBEDDED, builder -> {
+                KStream<String, String> joined = builder.<String, String>stream("in")
+                        .leftJoin(
+                                delayed(builder.stream("again")),
+                                (order, again) -> order + again,
+                                JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMillis(10)));
+                joined.to("out");
+                joined.filter((key, order) -> order.isEmpty()).to("again");
+            });
+
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("first+again"));
+        }
+    }
+
+    @Test
+    void gracePeriodWaitsForAHeldChangeOfTheTable() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("prices");
+            for (int i = 0; i < 20; i++) {
+                rig.lines.writeByKey("prices", "k" + i, "@1", 90);
+            }
+            rig.lines.writeByKey("in", "k0", "order", 100);
+            for (int i = 0; i < 20; i++) {
+                rig.lines.writeByKey("in", "k" + i, "", 200);
+                rig.lines.writeByKey("prices", "k" + i, "@2", 200);
+            }
+
+            rig.start(Mode.EMBEDDED, builder -> {
+                Consumed<String, String> timed = Consumed.with(Serdes.String(), Serdes.String())
+                        .withWatermarks(Watermarks.outOfOrderness(Duration.ofMillis(5)));
+                var versions = Stores.persistentVersionedKeyValueStore("prices", Duration.ofSeconds(1));
+                builder.stream("in", timed)
+                        .filter((key, order) -> !order.isEmpty())
+                        .join(
+                                delayed(builder.stream("prices", timed))
+                                        .toTable(Materialized.<String, String>as(versions)),
+                                String::concat,
+                                Joined.<String, String, String>as("priced").withGracePeriod(Duration.ofMillis(10)))
+                        .to("out");
+            });
+
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("order@1"));
         }
     }
 

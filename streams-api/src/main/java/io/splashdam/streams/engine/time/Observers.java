@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -59,11 +60,28 @@ final class Observers {
                 .contains(start);
     }
 
-    /** Returns the sinks of a source's own part whose records reach it through topics. */
+    /** Returns the sinks of a source's own part whose holds can reach it through topics and other parts. */
     Stream<String> sinksBefore(Part part, SourceNode source) {
-        return Reachable.from(List.of(new Node(part, source.name())), this::before).stream()
-                .filter(node -> node.part.equals(part) && nodes.get(node) instanceof SinkNode)
+        List<Node> writers = holdsBefore(new Node(part, source.name())).toList();
+        return Reachable.from(writers, node -> node.part.equals(part) ? Stream.empty() : holdsBefore(node)).stream()
+                .filter(node -> node.part.equals(part))
                 .map(Node::name);
+    }
+
+    /** Returns the nodes whose holds a node may wait for. A topic that closes a loop passes on no holds. */
+    private Stream<Node> holdsBefore(Node node) {
+        if (!(nodes.get(node) instanceof SourceNode source)) {
+            return Stream.concat(
+                    parents(node),
+                    TaskClock.parentsOfStores(node.part.subTopology(), Objects.requireNonNull(nodes.get(node)))
+                            .map(name -> new Node(node.part, name)));
+        }
+        Application application = node.part.application();
+        return source.topics().stream()
+                .map(application::logTopic)
+                .filter(topic -> application.isRepartition(topic)
+                        || !graph.writersBefore(topic, node.part).isEmpty())
+                .flatMap(this::sinks);
     }
 
     /** Returns true if a node holds records until event time releases them, and a later node needs their order. */

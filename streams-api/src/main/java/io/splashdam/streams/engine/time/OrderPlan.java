@@ -259,7 +259,7 @@ public final class OrderPlan {
                         : observers.releasesToJoinByTime(part, node.name()));
     }
 
-    /** Returns the sinks of a sub-topology whose records return to one of its sources. */
+    /** Returns the sinks of a sub-topology whose holds can return to one of its sources. */
     Stream<String> sinksBefore(SubTopology part, SourceNode source) {
         return observers.sinksBefore(part(part.id()), source);
     }

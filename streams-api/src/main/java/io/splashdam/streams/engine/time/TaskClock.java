@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.time.Sequencer.DelayedHold;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Reachable;
@@ -8,7 +9,6 @@ import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -146,12 +146,10 @@ public final class TaskClock {
 
     private void connect(SubTopology part, OrderPlan plan) {
         part.stores().stream()
-                .filter(store -> store.shape().kind() == StoreShape.Kind.VERSIONED)
+                .filter(TaskClock::isVersioned)
                 .forEach(store -> usersOfVersions.put(
                         store.name(),
-                        usersOf(part, List.of(store.name()))
-                                .map(user -> of(user.name()))
-                                .toList()));
+                        usersOf(part, store).map(user -> of(user.name())).toList()));
         part.nodes()
                 .forEach(node ->
                         node.parents().forEach(parent -> of(node.name()).inputs.add(of(parent))));
@@ -176,17 +174,25 @@ public final class TaskClock {
 
     /**
      * A store has one time, so the sides of a join or cogroup wait for each other's parents too. The users of a versioned
-     * store do not, because its time delays no results; see {@link #ofStore}.
+     * store wait only for its writers, because its time delays no results; see {@link #ofStore}.
      */
-    private Stream<String> parentsOfStores(SubTopology part, TopologyNode node) {
-        List<String> stores = new ArrayList<>(node instanceof ProcessorNode user ? user.stores() : List.of());
-        stores.removeAll(usersOfVersions.keySet());
-        return usersOf(part, stores).flatMap(other -> other.parents().stream());
+    static Stream<String> parentsOfStores(SubTopology part, TopologyNode node) {
+        return part.stores().stream()
+                .filter(store ->
+                        node instanceof ProcessorNode own && own.stores().contains(store.name()))
+                .flatMap(store -> usersOf(part, store)
+                        .filter(user -> !isVersioned(store) || user.mayWrite(List.of(store.name()))))
+                .flatMap(user -> user.parents().stream());
     }
 
-    private static Stream<? extends TopologyNode> usersOf(SubTopology part, List<String> stores) {
+    private static Stream<ProcessorNode> usersOf(SubTopology part, StoreSpec store) {
         return part.nodes().stream()
-                .filter(node -> node instanceof ProcessorNode user && !Collections.disjoint(user.stores(), stores));
+                .flatMap(node -> node instanceof ProcessorNode processor ? Stream.of(processor) : Stream.empty())
+                .filter(node -> node.stores().contains(store.name()));
+    }
+
+    private static boolean isVersioned(StoreSpec store) {
+        return store.shape().kind() == StoreShape.Kind.VERSIONED;
     }
 
     private static void addWithInputs(EventClock clock, Set<EventClock> found) {
