@@ -395,6 +395,51 @@ class LateJoinIT {
     }
 
     @Test
+    void holdDoesNotReachOtherReadersOfAPlainTable() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("prices", "taxes", "others", "busy");
+            rig.lines.writeByKey("taxes", "k", "%2", 100);
+            rig.lines.writeByKey("in", "k", "held", 101);
+            List.of(200, 300).forEach(timeMs -> rig.lines.writeByKey("busy", "k", "" + timeMs, timeMs));
+
+            rig.start(Mode.EMBEDDED, builder -> {
+                KTable<String, String> taxes = builder.table("taxes");
+                price(builder, held(builder, "leftJoin").join(taxes, String::concat));
+                writeFinalWindows(builder.<String, String>stream("busy").join(taxes, String::concat));
+            });
+
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("200%2"));
+        }
+    }
+
+    @Test
+    void joinOfStreamsBetweenTwoLookupsWaitsForADelayedPartner() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("prices", "others");
+            rig.lines.writeByKey("prices", "k", "@1", 90);
+            rig.lines.writeByKey("in", "k", "+order", 99);
+            rig.lines.writeByKey("others", "k", "first", 100);
+            rig.lines.writeByKey("others", "k", "second", 900);
+
+            rig.start(Mode.EMBEDDED, builder -> {
+                KTable<String, String> prices = builder.table("prices");
+                builder.<String, String>stream("others")
+                        .leftJoin(
+                                held(builder, "delay")
+                                        .join(prices, String::concat)
+                                        .selectKey((key, order) -> key),
+                                (other, order) -> other + order,
+                                JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMillis(10)))
+                        .selectKey((key, order) -> key)
+                        .join(prices, String::concat)
+                        .to("out");
+            });
+
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("first+order@1@1"));
+        }
+    }
+
+    @Test
     void joinWaitsForARecordThatIsHeldInALoop() throws Exception {
         try (Rig rig = new Rig(temp)) {
             rig.create("again");

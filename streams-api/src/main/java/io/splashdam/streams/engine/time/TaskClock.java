@@ -173,15 +173,15 @@ public final class TaskClock {
     }
 
     /**
-     * A store has one time, so the sides of a join or cogroup wait for each other's parents too. The users of a versioned
-     * store wait only for its writers, because its time delays no results; see {@link #ofStore}.
+     * A store has one time, so the sides of a join or cogroup wait for each other's parents too. If the time of a store
+     * causes no results, its users wait only for its writers. {@link #ofStore} keeps the history of a versioned store.
      */
     static Stream<String> parentsOfStores(SubTopology part, TopologyNode node) {
         return part.stores().stream()
                 .filter(store ->
                         node instanceof ProcessorNode own && own.stores().contains(store.name()))
                 .flatMap(store -> usersOf(part, store)
-                        .filter(user -> !isVersioned(store) || user.mayWrite(List.of(store.name()))))
+                        .filter(user -> hasResultsByTime(store) || user.mayWrite(List.of(store.name()))))
                 .flatMap(user -> user.parents().stream());
     }
 
@@ -189,6 +189,10 @@ public final class TaskClock {
         return part.nodes().stream()
                 .flatMap(node -> node instanceof ProcessorNode processor ? Stream.of(processor) : Stream.empty())
                 .filter(node -> node.stores().contains(store.name()));
+    }
+
+    private static boolean hasResultsByTime(StoreSpec store) {
+        return store.shape().kind() == StoreShape.Kind.KEY_VALUE ? store.shape().isExpiring() : !isVersioned(store);
     }
 
     private static boolean isVersioned(StoreSpec store) {
