@@ -42,7 +42,7 @@ class ReadWhileWrittenIT {
     void allRecordsArriveOnceAndInOrder(String maxFetchBytes) throws Exception {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("seed " + seed + ", again with: mvn -pl log-broker/server -am verify"
-                + " -Dtest=ReadWhileWrittenIT -DargLine=-Dseed=" + seed);
+                + " -Dtest=ReadWhileWrittenIT -Dseed=" + seed);
         try (Splashdam splashdam = Splashdam.open(directory)) {
             splashdam.client().createTopicIfAbsent(TOPIC, PARTITIONS, Map.of("segment.bytes", "1048576"));
             String bootstrap = splashdam.listen(0);

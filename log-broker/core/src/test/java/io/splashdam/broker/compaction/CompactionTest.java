@@ -38,8 +38,8 @@ class CompactionTest {
                         "Seed " + seed + " found: " + e
                                 + "\n"
                                 + "Repeat with: mvn -pl log-broker/core test -Dtest=CompactionTest"
-                                + " -DargLine='-Dcompaction.seed="
-                                + seed + " -Dcompaction.seeds=1'",
+                                + " -Dcompaction.seed="
+                                + seed + " -Dcompaction.seeds=1",
                         e);
             }
         }

@@ -185,7 +185,7 @@ class WaitingRequestsTest {
         assertThat(replies).allMatch(reply -> reply.answer().isDone());
     }
 
-    /** Repeat with {@code -Dtest=WaitingRequestsTest -DargLine=-Dring.seed=N}. */
+    /** Repeat with {@code -Dtest=WaitingRequestsTest -Dring.seed=N}. */
     @Test
     void concurrentProducersReceiveEachResultOnceAfterTheAppendThreadWasBlocked() throws Exception {
         long seed = Long.getLong("ring.seed", System.nanoTime());

@@ -61,7 +61,7 @@ class SimulationTest {
             throw new AssertionError(
                     "Seed " + seed + " found: " + e
                             + "\nRepeat with: mvn -pl log-broker/core test -Dtest=SimulationTest"
-                            + " -DargLine='-Dsimulation.seed=" + seed + " -Dsimulation.seeds=1'",
+                            + " -Dsimulation.seed=" + seed + " -Dsimulation.seeds=1",
                     e);
         }
     }

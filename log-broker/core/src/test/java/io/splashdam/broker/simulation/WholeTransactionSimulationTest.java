@@ -68,7 +68,7 @@ class WholeTransactionSimulationTest {
             throw new AssertionError(
                     "Seed " + seed + " found: " + e
                             + "\nRepeat with: mvn -pl log-broker/core test -Dtest=WholeTransactionSimulationTest"
-                            + " -DargLine='-Dsimulation.seed=" + seed + " -Dsimulation.seeds=1'",
+                            + " -Dsimulation.seed=" + seed + " -Dsimulation.seeds=1",
                     e);
         }
     }

@@ -50,7 +50,7 @@ class UnrulyPeersIT {
     void normalClientsAreNotAffectedAndMemoryIsLimited() throws Exception {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("seed " + seed + ", again with: mvn -pl log-broker/server -am verify -Dtest=UnrulyPeersIT"
-                + " -DargLine=-Dseed=" + seed);
+                + " -Dseed=" + seed);
         try (LimitedBroker broker =
                 LimitedBroker.start(directory, "-n 1024", "journal.bytes=8mb", "max.connections=" + MAX_CONNECTIONS)) {
             port = broker.port();

@@ -99,8 +99,8 @@ class RandomPairsTest {
             } catch (IOException | RuntimeException | AssertionError e) {
                 throw new AssertionError(
                         "Seed " + seed
-                                + "; alone: mvn -pl schemas/formats test -Dtest='RandomPairsTest#compatible*' -DargLine='-Dseed="
-                                + seed + " -Dpairs=1'\nwriter: " + writerText + "\nreader: " + readerText
+                                + "; alone: mvn -pl schemas/formats test -Dtest='RandomPairsTest#compatible*' -Dseed="
+                                + seed + " -Dpairs=1\nwriter: " + writerText + "\nreader: " + readerText
                                 + "\nreasons: " + reasons,
                         e);
             }

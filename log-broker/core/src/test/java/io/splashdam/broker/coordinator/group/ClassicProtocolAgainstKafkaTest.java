@@ -27,8 +27,8 @@ class ClassicProtocolAgainstKafkaTest {
                 throw new AssertionError(
                         "Seed " + seed
                                 + "; alone: mvn -pl log-broker/core -am test -Dtest=ClassicProtocolAgainstKafkaTest "
-                                + " -DargLine='-Dseed=" + seed
-                                + " -Dseeds=1'; the last of " + script.size() + " steps:\n  "
+                                + " -Dseed=" + seed
+                                + " -Dseeds=1; the last of " + script.size() + " steps:\n  "
                                 + String.join("\n  ", script.subList(Math.max(0, script.size() - 25), script.size())),
                         e);
             }

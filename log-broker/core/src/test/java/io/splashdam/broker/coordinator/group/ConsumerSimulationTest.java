@@ -26,7 +26,7 @@ class ConsumerSimulationTest {
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(
                         "Seed " + seed + "; alone: mvn -pl log-broker/core -am test -Dtest=ConsumerSimulationTest "
-                                + " -DargLine='-Dseed=" + seed + " -Dseeds=1'",
+                                + " -Dseed=" + seed + " -Dseeds=1",
                         e);
             }
             converged += simulation.converged;

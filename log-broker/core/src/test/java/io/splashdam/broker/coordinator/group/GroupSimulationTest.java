@@ -12,8 +12,8 @@ class GroupSimulationTest {
     private static final int STEPS = Integer.getInteger("steps", 2_000);
 
     /**
-     * Repeat a failed seed with {@code mvn -pl log-broker/core -am test -Dtest=GroupSimulationTest -DargLine="-Dseed=N
-     * -Dseeds=1"}.
+     * Repeat a failed seed with {@code mvn -pl log-broker/core -am test -Dtest=GroupSimulationTest -Dseed=N
+     * -Dseeds=1}.
      */
     @Test
     @Tag("scaled")
@@ -29,7 +29,7 @@ class GroupSimulationTest {
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(
                         "Seed " + seed + "; alone: mvn -pl log-broker/core -am test -Dtest=GroupSimulationTest "
-                                + " -DargLine='-Dseed=" + seed + " -Dseeds=1'",
+                                + " -Dseed=" + seed + " -Dseeds=1",
                         e);
             }
             stable += simulation.stable;

@@ -116,13 +116,13 @@ class FetchSessionsTest {
 
     /**
      * Uses a random seed. To repeat it: {@code mvn -pl log-broker/server -am verify -Dtest=FetchSessionsTest
-     * -DargLine=-Dseed=N}.
+     * -Dseed=N}.
      */
     @Test
     void sessionContainsAddedPartitionsUntilTheyAreForgotten() {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("seed " + seed + ", again with: mvn -pl log-broker/server -am verify"
-                + " -Dtest=FetchSessionsTest -DargLine=-Dseed=" + seed);
+                + " -Dtest=FetchSessionsTest -Dseed=" + seed);
         Random random = new Random(seed);
         FetchSession session = open(0).session();
         Map<Integer, Long> model = new HashMap<>(Map.of(0, 0L));
