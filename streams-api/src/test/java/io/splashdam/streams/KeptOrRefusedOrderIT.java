@@ -20,6 +20,7 @@ import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Predicate;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.processor.StreamPartitioner;
@@ -28,6 +29,7 @@ import io.splashdam.streams.serde.JsonSerde;
 import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -264,6 +266,51 @@ class KeptOrRefusedOrderIT {
         catchUp(rig.start(Mode.EMBEDDED, topology));
 
         assertThat(rig.lines.values("out")).containsExactly("1000 after null", "1 after 10000000");
+    }
+
+    /** The value of a record is the duration of its call in milliseconds. */
+    private static KStream<String, String> called(KStream<String, String> stream) {
+        return stream.mapAsync(
+                (key, ms, call) -> new CompletableFuture<String>()
+                        .completeOnTimeout(ms, Long.parseLong(ms), TimeUnit.MILLISECONDS),
+                Async.ordered());
+    }
+
+    @Test
+    void commitContainsTheResultsOfARecordThatADelayReleasesIntoACycle() throws Exception {
+        rig.lines.writeByKey("in", "k", "0", 1);
+        rig.lines.writeByKey("in", "k", "2000", 2);
+        rig.create("joined");
+
+        rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> delayed = called(builder.stream("in"))
+                    .repartition()
+                    .delayUntil((key, ms) -> Instant.now().plusMillis(200));
+            KTable<String, String> last = delayed.groupBy((key, value) -> key).reduce((one, two) -> two);
+            delayed.leftJoin(last, (value, row) -> value).to("joined");
+            last.toStream().to("out");
+        });
+
+        Rig.eventually(() -> assertThat(rig.lines.values("joined")).contains("0"));
+        assertThat(rig.lines.values("out")).contains("0");
+    }
+
+    @Test
+    void endOfTheInputDoesNotMeetItsOwnResultsHoweverSlowItsCallsAre() throws Exception {
+        rig.lines.writeByKey("in", "k", "v", 1);
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> called = called(builder.<String, String>table("in")
+                    .suppress(Suppressed.untilTimeLimit(Duration.ofHours(1), Suppressed.BufferConfig.unbounded()))
+                    .toStream()
+                    .flatMapValues(value -> List.of("0", "300")));
+            KTable<String, String> last = called.groupBy((key, value) -> key).reduce((one, two) -> two);
+            called.leftJoin(last, (value, row) -> value + " after " + row).to("out");
+        });
+        catchUp(app);
+
+        assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+
+        assertThat(rig.lines.values("out")).containsExactly("0 after null", "300 after null");
     }
 
     @Test

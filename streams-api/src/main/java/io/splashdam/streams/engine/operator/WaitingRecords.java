@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  *   ~queue:4 number:8 ─► layout:4 place position row          the oldest record has the smallest key
  * </pre>
  *
- * <p>Owned by the stream thread.
+ * <p>An entry outside of the queues, such as a hold, has the position of the last record that was read. Owned by the
+ * stream thread.
  */
 public final class WaitingRecords {
     /** The queue of calls that need no order. They have passed all other queues. */
@@ -188,7 +189,7 @@ public final class WaitingRecords {
             ByteSink value = new ByteSink(256);
             value.writeInt(place.layout);
             StoredRow.writeText(place.id, value);
-            Position position = ticket == null ? Position.FIRST : ticket.position();
+            Position position = ticket == null ? sequencer.lastRead() : ticket.position();
             value.writeInt(position.length());
             for (int i = 0; i < position.length(); i++) {
                 value.writeLong(position.number(i));
@@ -271,7 +272,8 @@ public final class WaitingRecords {
             return false;
         }
         isRestored = true;
-        Position frontier = sequencer.frontier();
+        // Records that a delay still holds must not re-enter before the place at which they were read.
+        Position lastRead = sequencer.lastRead();
         // The records are older than the committed generation.
         generation--;
         for (RawStore store : stores) {
@@ -280,10 +282,11 @@ public final class WaitingRecords {
                     byte[] key = cursor.key();
                     deletions.add(() -> store.delete(key));
                     restore(~ByteBuffer.wrap(key).getInt(), ByteBuffer.wrap(cursor.value()));
+                    lastRead = Position.max(lastRead, sequencer.lastRead());
                 }
             }
         }
-        sequencer.begin(frontier);
+        sequencer.begin(lastRead);
         generation++;
         return summary != null || !deletions.isEmpty();
     }
@@ -291,6 +294,11 @@ public final class WaitingRecords {
     private void restore(int queue, ByteBuffer from) {
         int layout = from.getInt();
         String id = Objects.requireNonNull(StoredRow.readText(from));
+        Position position = new Position();
+        for (int left = from.getInt(); left > 0; left--) {
+            position.append(from.getLong());
+        }
+        sequencer.begin(position);
         Place place = places.get(id);
         if (place == null || place.layout != layout) {
             if (id.startsWith(TIME)) {
@@ -300,11 +308,6 @@ public final class WaitingRecords {
             throw new TopologyException("a record of another topology still waits for mapAsync, at " + id
                     + ". Run the previous version until it has caught up, or use splashdam reset");
         }
-        Position position = new Position();
-        for (int left = from.getInt(); left > 0; left--) {
-            position.append(from.getLong());
-        }
-        sequencer.begin(position);
         place.restoredQueue = queue;
         place.receiver.accept(place.format.read(from));
         place.restoredQueue = 0;
@@ -312,8 +315,9 @@ public final class WaitingRecords {
 
     /** Returns true if a commit has to wait. Until the commit, calls that it does not need are no longer started. */
     public boolean blocksCommit() {
-        boolean isBlocked =
-                sequencer.waiting() > entriesInQueues || !entries.stream().allMatch(Entry::serialize);
+        boolean isBlocked = sequencer.waiting() > entriesInQueues
+                || sequencer.blocksCycle()
+                || !entries.stream().allMatch(Entry::serialize);
         isDraining |= isBlocked;
         return isBlocked;
     }
@@ -330,6 +334,9 @@ public final class WaitingRecords {
     public String obstacle() {
         if (!isTransactional) {
             return "open calls are stored only with exactly_once_v2";
+        }
+        if (sequencer.blocksCycle()) {
+            return "records in a cycle wait for a call";
         }
         return sequencer.waiting() > entriesInQueues
                 ? "the time of a later operator waits behind a call"

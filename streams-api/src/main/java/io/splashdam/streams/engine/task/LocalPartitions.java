@@ -48,9 +48,9 @@ public final class LocalPartitions {
     }
 
     /** Returns the queue of some topics that form a cycle, and creates it at the first call. */
-    ReturningRecords cycle(Set<String> topics, Sequencer.Gate gate) {
+    ReturningRecords cycle(Set<String> topics, Sequencer sequencer, int stage) {
         return cycles.computeIfAbsent(topics, any -> {
-            ReturningRecords cycle = new ReturningRecords(gate, MAX_CYCLE_BYTES);
+            ReturningRecords cycle = new ReturningRecords(sequencer, stage, MAX_CYCLE_BYTES);
             topics.forEach(topic -> Objects.requireNonNull(of(topic)).forEach(partition -> partition.setCycle(cycle)));
             return cycle;
         });

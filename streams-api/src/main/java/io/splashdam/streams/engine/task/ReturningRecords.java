@@ -19,15 +19,17 @@ final class ReturningRecords {
     /** Has the partition of each record. */
     private final Queue<LocalPartition> queue = new ArrayDeque<>();
 
+    private final Sequencer sequencer;
     private final Sequencer.Gate gate;
     private final long maxBytes;
 
     /** The size of the records that have been added since the queue was last empty. */
     private long bytes;
 
-    /** @param gate leads from the sources to the stage of the cycle */
-    ReturningRecords(Sequencer.Gate gate, long maxBytes) {
-        this.gate = gate;
+    /** @param stage that of the cycle's sinks */
+    ReturningRecords(Sequencer sequencer, int stage, long maxBytes) {
+        this.sequencer = sequencer;
+        this.gate = sequencer.gate(0, stage);
         this.maxBytes = maxBytes;
     }
 
@@ -35,6 +37,7 @@ final class ReturningRecords {
     void add(LocalPartition partition, long addedBytes) {
         bytes = (queue.isEmpty() ? 0 : bytes) + addedBytes;
         queue.add(partition);
+        sequencer.addReturning(1);
         if (bytes > maxBytes) {
             throw new IllegalStateException(
                     "this record causes more than " + maxBytes + " bytes that wait until they come back through "
@@ -46,6 +49,7 @@ final class ReturningRecords {
     /** Delivers all records, including those that their readers add. */
     void deliver() {
         while (!queue.isEmpty()) {
+            sequencer.addReturning(-1);
             queue.remove().deliverNext();
         }
     }

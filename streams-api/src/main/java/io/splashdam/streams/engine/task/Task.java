@@ -207,7 +207,6 @@ public final class Task implements TimedTask, AutoCloseable {
      */
     public boolean advanceWallClock(long nowMs) {
         taskProgress.wallClock(nowMs);
-        order.sequencer().beginWithoutRecord();
         boolean hasRun = punctuations.runByWallClock(nowMs);
         lastPunctuationMs = hasRun ? nowMs : lastPunctuationMs;
         return hasRun;

@@ -277,11 +277,11 @@ public final class TaskBuilder {
         if (local != null
                 && !returning.isEmpty()
                 && !returning.contains(topic)
-                && order.needsOrder(part, source.name())) {
+                && order.needsOrder(part, source.name())
+                && stages.of(source.name()) <= stages.ofCycle(returning)) {
             Sequencer sequencer = environment.order().sequencer();
             int stage = stages.ofCycle(returning);
-            input.enterCycle(
-                    local.cycle(returning, sequencer.gate(0, stage)), sequencer.gate(stages.of(source.name()), stage));
+            input.enterCycle(local.cycle(returning, sequencer, stage), sequencer.gate(stages.of(source.name()), stage));
         }
         return input;
     }
@@ -358,6 +358,7 @@ public final class TaskBuilder {
         if (order.hasPositions(topic)) {
             operator.setPositions(
                     environment.order().sequencer(),
+                    stages.of(sink.name()),
                     taskProgress.clock().of(sink.name()),
                     topology.isRepartition(topic)
                             ? PositionHeader.NO_WRITER

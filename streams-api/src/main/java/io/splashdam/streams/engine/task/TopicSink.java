@@ -58,6 +58,8 @@ final class TopicSink implements Operator {
     /** Null if the records need no positions. */
     private @Nullable Sequencer sequencer;
 
+    private int stage;
+
     private @Nullable EventClock clock;
 
     private long writerInHeader = PositionHeader.NO_WRITER;
@@ -91,9 +93,10 @@ final class TopicSink implements Operator {
     }
 
     /** Gives each record a position. It is written as a header, unless the writer is {@link PositionHeader#NO_WRITER}. */
-    void setPositions(Sequencer positions, EventClock ofSink, long writer) {
+    void setPositions(Sequencer positions, int stageOfSink, EventClock ofSink, long writer) {
         clock = ofSink;
         sequencer = positions;
+        stage = stageOfSink;
         writerInHeader = writer;
     }
 
@@ -126,7 +129,7 @@ final class TopicSink implements Operator {
         if (sequencer == null || clock == null) {
             return;
         }
-        sequencer.nextChild();
+        sequencer.nextChild(stage);
         if (writerInHeader == PositionHeader.NO_WRITER) {
             sequencer.stamp().setTimes(clock.watermarkMs(), clock.heldMs());
         } else {

@@ -17,7 +17,7 @@ public final class EventClock {
     private final boolean usesWatermarks;
     private final LongPredicate isFuture;
 
-    /** The nodes whose records reach this one, or a store of it. */
+    /** The nodes for whose held records this one {@linkplain HoldGraph waits}. */
     final List<EventClock> inputs = new ArrayList<>();
 
     /** What is held in other tasks before a source. */

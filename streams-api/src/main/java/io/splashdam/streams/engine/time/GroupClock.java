@@ -27,6 +27,7 @@ public final class GroupClock {
     private final List<PartitionClock> inputs;
     private final boolean mayWait;
     private final boolean stampsReleases;
+    private final boolean usesWatermarks;
     private final Runnable drainExchanges;
     private final List<CombinedWatermark> beforeExchanges = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
@@ -63,6 +64,8 @@ public final class GroupClock {
                             task,
                             task.clock().of(sink.name()))));
         });
+        this.usesWatermarks =
+                upstreamFirst.stream().anyMatch(task -> task.clock().usesWatermarks());
         this.stampsReleases = !outputs.isEmpty()
                 && upstreamFirst.stream().anyMatch(task -> task.clock().releasesAwaited());
     }
@@ -141,10 +144,12 @@ public final class GroupClock {
 
     /**
      * A record that was held since the last advance may be released in this one. Its stamp must already have that hold,
-     * because the reader of a user's topic does not get the watermark.
+     * because the reader of a user's topic does not get the watermark. In a cycle, the hold must have returned before
+     * the watermark passes it.
      */
     private boolean advance(long upToMs) {
-        boolean hasForwarded = stampsReleases && upToMs >= 0 && advanceTasks(WatermarkInput.NONE);
+        boolean areHoldsFirst = stampsReleases || (usesWatermarks && passes > 1);
+        boolean hasForwarded = areHoldsFirst && upToMs >= 0 && advanceTasks(WatermarkInput.NONE);
         return advanceTasks(upToMs) || hasForwarded;
     }
 
@@ -153,11 +158,13 @@ public final class GroupClock {
             beforeExchanges.get(i).update();
         }
         boolean hasForwarded = false;
-        for (int pass = 0; pass < passes; pass++) {
+        for (int left = passes; left > 0; left--) {
             for (int i = 0; i < upstreamFirst.size(); i++) {
                 if (upstreamFirst.get(i).advanceClocks(Math.max(-1, upToMs))) {
                     hasForwarded = true;
                     drainExchanges.run();
+                    // A hold ends only after its records have left the cycle, and then has to travel around it.
+                    left = passes > 1 ? passes + 1 : left;
                 }
             }
         }

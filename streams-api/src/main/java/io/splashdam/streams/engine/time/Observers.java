@@ -15,7 +15,6 @@ import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -58,30 +57,6 @@ final class Observers {
         Node start = new Node(part, source.name());
         return Reachable.from(before(start).toList(), node -> Stream.concat(before(node), writersOfStores(node)))
                 .contains(start);
-    }
-
-    /** Returns the sinks of a source's own part whose holds can reach it through topics and other parts. */
-    Stream<String> sinksBefore(Part part, SourceNode source) {
-        List<Node> writers = holdsBefore(new Node(part, source.name())).toList();
-        return Reachable.from(writers, node -> node.part.equals(part) ? Stream.empty() : holdsBefore(node)).stream()
-                .filter(node -> node.part.equals(part))
-                .map(Node::name);
-    }
-
-    /** Returns the nodes whose holds a node may wait for. A topic that closes a loop passes on no holds. */
-    private Stream<Node> holdsBefore(Node node) {
-        if (!(nodes.get(node) instanceof SourceNode source)) {
-            return Stream.concat(
-                    parents(node),
-                    TaskClock.parentsOfStores(node.part.subTopology(), Objects.requireNonNull(nodes.get(node)))
-                            .map(name -> new Node(node.part, name)));
-        }
-        Application application = node.part.application();
-        return source.topics().stream()
-                .map(application::logTopic)
-                .filter(topic -> application.isRepartition(topic)
-                        || !graph.writersBefore(topic, node.part).isEmpty())
-                .flatMap(this::sinks);
     }
 
     /** Returns true if a node holds records until event time releases them, and a later node needs their order. */
@@ -254,12 +229,7 @@ final class Observers {
     }
 
     private Stream<Node> sinks(String topic) {
-        return graph.writers(topic).stream()
-                .flatMap(part -> part.subTopology().sinks().stream()
-                        .filter(sink ->
-                                part.application().logTopic(sink.topic()).equals(topic))
-                        .map(SinkNode::name)
-                        .map(name -> new Node(part, name)));
+        return graph.writers(topic).stream().flatMap(part -> part.sinksOf(topic).map(name -> new Node(part, name)));
     }
 
     /** All sources of a task advance its watermark, and the stream time of its processors. */

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Says where one application has to keep the order of its pipeline (ADR 97). Topics have their names in its topology.
@@ -31,6 +30,7 @@ public final class OrderPlan {
 
     private final PipelineGraph graph;
     private final Observers observers;
+    private final HoldGraph holds;
     private final int applicationNumber;
     private final Map<Integer, Part> parts = new HashMap<>();
     private final Map<Integer, CallStages> stages = new HashMap<>();
@@ -104,6 +104,7 @@ public final class OrderPlan {
                 planTogether(isLocal ? graph.connected(part) : List.of(part), isLocal);
             }
         }
+        this.holds = new HoldGraph(graph, timed.isEmpty() ? List.of() : parts.values());
     }
 
     /** Returns the plan of an application that is not part of a pipeline. */
@@ -259,9 +260,9 @@ public final class OrderPlan {
                         : observers.releasesToJoinByTime(part, node.name()));
     }
 
-    /** Returns the sinks of a sub-topology whose holds can return to one of its sources. */
-    Stream<String> sinksBefore(SubTopology part, SourceNode source) {
-        return observers.sinksBefore(part(part.id()), source);
+    /** Requires a sub-topology that {@link #isTimed}. */
+    HoldGraph holds() {
+        return holds;
     }
 
     public PipelineGraph graph() {

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.time;
 
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.Reachable;
+import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.ArrayList;
@@ -61,6 +62,13 @@ public final class PipelineGraph {
                     .map(sink -> application.logTopic(sink.topic()))
                     .distinct()
                     .toList();
+        }
+
+        /** Returns the names of the sinks that write a topic of the log. */
+        Stream<String> sinksOf(String logTopic) {
+            return subTopology.sinks().stream()
+                    .filter(sink -> application.logTopic(sink.topic()).equals(logTopic))
+                    .map(SinkNode::name);
         }
 
         /** Returns true if the records of an input get other timestamps than their writers gave them. */

@@ -37,6 +37,13 @@ public final class Sequencer {
 
     private int waitingFromLastEpoch;
     private @Nullable Ticket releasing;
+
+    /** The ticket from which the next results are derived. Null if they follow the last record that was read. */
+    private @Nullable Ticket cause;
+
+    /** The number of records that wait in cycles. */
+    private int returning;
+
     private Runnable afterRelease = () -> {};
 
     /** The place of a record in a queue. */
@@ -46,6 +53,7 @@ public final class Sequencer {
         private final long epoch;
         private int queue;
         private long number;
+        private long children;
         private @Nullable Runnable action;
 
         private Ticket(Position position, int stage, long epoch) {
@@ -96,7 +104,7 @@ public final class Sequencer {
 
         /** Reserves a place in the queue of this gate that is closest to the one with this index. */
         public Ticket reserve(int queue) {
-            Ticket ticket = new Ticket(nextChild().copy(), to, releasing == null ? epoch : releasing.epoch);
+            Ticket ticket = new Ticket(nextChild(from).copy(), to, releasing == null ? epoch : releasing.epoch);
             waitingFromLastEpoch += ticket.epoch < epoch ? 1 : 0;
             enqueue(ticket, Math.max(from, Math.min(queue, to - 1)));
             waiting++;
@@ -176,15 +184,36 @@ public final class Sequencer {
         current.set(Position.max(current, frontier));
     }
 
-    /** Called before a record is processed. */
+    /** Called before a record of a source is processed. */
     public void begin(Position position) {
         current.set(position);
         children = 0;
     }
 
-    /** Advances {@link #stamp} to the next record that is derived from the current one, and returns it. */
-    public Position nextChild() {
-        return child.set(current).append(children++);
+    /** Called before the time of a node advances. A record that is released behind the node's stage is not the cause. */
+    void beginAdvance(int stage) {
+        if (cause != null && cause.stage > stage) {
+            cause = null;
+        }
+    }
+
+    /** Returns the position of the last record that the sources have read. */
+    public Position lastRead() {
+        return current.copy();
+    }
+
+    /**
+     * Advances {@link #stamp} to the next record that a node of a stage forwards, and returns its position. A record
+     * that the node has held follows all that have reached the stage, and precedes those that still wait before it.
+     */
+    public Position nextChild(int stage) {
+        Ticket next = nextWaiting(cause == null ? 0 : cause.stage, stage);
+        if (next != null) {
+            return child.set(next.position);
+        }
+        return cause == null
+                ? child.set(current).append(children++)
+                : child.set(cause.position).append(cause.children++);
     }
 
     /** Returns the stamp with the position of the last derived record. It is always the same object. */
@@ -201,16 +230,6 @@ public final class Sequencer {
         return least.sourceRecord();
     }
 
-    /** Gives what no record causes, such as a punctuation by the wall clock, the position of the earliest waiting record. */
-    public void beginWithoutRecord() {
-        for (int i = queues.size() - 1; i >= 0; i--) {
-            if (!queues.get(i).isEmpty()) {
-                begin(queues.get(i).getFirst().position.sourceRecord());
-                return;
-            }
-        }
-    }
-
     /** Runs the actions whose turn has come. Returns true if there were any. */
     public boolean release() {
         boolean hasReleased = false;
@@ -222,14 +241,13 @@ public final class Sequencer {
                 if (areEmpty(i + 1, first.stage)) {
                     waiting--;
                     waitingFromLastEpoch -= first.epoch < epoch ? 1 : 0;
-                    begin(first.position);
                     run(first, first.action);
                 } else {
                     enqueue(first, i + 1);
                 }
             }
         }
-        if (waitingFromLastEpoch == 0 && releasing == null) {
+        if (waitingFromLastEpoch == 0 && releasing == null && returning == 0) {
             epoch++;
             waitingFromLastEpoch = waiting;
         }
@@ -240,10 +258,12 @@ public final class Sequencer {
         Ticket outer = releasing;
         releasing = ticket;
         try {
+            cause = ticket;
             action.run();
             afterRelease.run();
         } finally {
             releasing = outer;
+            cause = outer;
         }
     }
 
@@ -254,16 +274,31 @@ public final class Sequencer {
 
     /** Returns true if all records so far have passed all operators. */
     boolean isSettled() {
-        return waiting == 0 && releasing == null;
+        return waiting == 0 && releasing == null && returning == 0;
+    }
+
+    /** Counts records that enter a cycle, or leave it if the number is negative. No hold ends while there are any. */
+    public void addReturning(int count) {
+        returning += count;
+    }
+
+    /** Returns true if records in a cycle may wait for a call. A commit cannot store them. */
+    public boolean blocksCycle() {
+        return returning > 0 && waiting > 0;
     }
 
     private boolean areEmpty(int from, int to) {
-        for (int i = from; i < to; i++) {
+        return nextWaiting(from, to) == null;
+    }
+
+    /** Returns the ticket between two stages that is closest to the later one. */
+    private @Nullable Ticket nextWaiting(int from, int to) {
+        for (int i = to - 1; i >= from; i--) {
             if (!queues.get(i).isEmpty()) {
-                return false;
+                return queues.get(i).getFirst();
             }
         }
-        return true;
+        return null;
     }
 
     /** Returns true if records may have to wait. */

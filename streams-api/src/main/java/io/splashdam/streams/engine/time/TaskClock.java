@@ -1,10 +1,7 @@
 package io.splashdam.streams.engine.time;
 
-import io.splashdam.state.StoreShape;
-import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.time.Sequencer.DelayedHold;
 import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
@@ -17,7 +14,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -39,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class TaskClock {
     private final Map<String, EventClock> clocks = new HashMap<>();
 
-    /** The clocks of the nodes that use each versioned store. */
-    private final Map<String, List<EventClock>> usersOfVersions = new HashMap<>();
+    /** The clocks of the nodes that use each store. */
+    private final Map<String, List<EventClock>> usersOfStores = new HashMap<>();
 
     private final List<Step> upstreamFirst = new ArrayList<>();
     private final CombinedWatermark inputs = new CombinedWatermark();
@@ -145,58 +141,17 @@ public final class TaskClock {
     }
 
     private void connect(SubTopology part, OrderPlan plan) {
-        part.stores().stream()
-                .filter(TaskClock::isVersioned)
-                .forEach(store -> usersOfVersions.put(
+        part.stores()
+                .forEach(store -> usersOfStores.put(
                         store.name(),
-                        usersOf(part, store).map(user -> of(user.name())).toList()));
-        part.nodes()
-                .forEach(node ->
-                        node.parents().forEach(parent -> of(node.name()).inputs.add(of(parent))));
-        Map<String, List<EventClock>> returning = new HashMap<>();
-        part.sources()
-                .forEach(source -> returning.put(
-                        source.name(),
-                        plan.sinksBefore(part, source).map(this::of).toList()));
-        Function<EventClock, Stream<EventClock>> awaited =
-                clock -> returning.getOrDefault(clock.node, clock.inputs).stream();
-        for (TopologyNode node : part.nodes()) {
-            EventClock clock = of(node.name());
-            parentsOfStores(part, node).map(this::of).forEach(input -> {
-                // A node cannot wait for one that waits for it, not even through a topic. The hold would never end.
-                if (!clock.inputs.contains(input)
-                        && !Reachable.from(List.of(input), awaited).contains(clock)) {
-                    clock.inputs.add(input);
-                }
-            });
-        }
-    }
-
-    /**
-     * A store has one time, so the sides of a join or cogroup wait for each other's parents too. If the time of a store
-     * causes no results, its users wait only for its writers. {@link #ofStore} keeps the history of a versioned store.
-     */
-    static Stream<String> parentsOfStores(SubTopology part, TopologyNode node) {
-        return part.stores().stream()
-                .filter(store ->
-                        node instanceof ProcessorNode own && own.stores().contains(store.name()))
-                .flatMap(store -> usersOf(part, store)
-                        .filter(user -> hasResultsByTime(store) || user.mayWrite(List.of(store.name()))))
-                .flatMap(user -> user.parents().stream());
-    }
-
-    private static Stream<ProcessorNode> usersOf(SubTopology part, StoreSpec store) {
-        return part.nodes().stream()
-                .flatMap(node -> node instanceof ProcessorNode processor ? Stream.of(processor) : Stream.empty())
-                .filter(node -> node.stores().contains(store.name()));
-    }
-
-    private static boolean hasResultsByTime(StoreSpec store) {
-        return store.shape().kind() == StoreShape.Kind.KEY_VALUE ? store.shape().isExpiring() : !isVersioned(store);
-    }
-
-    private static boolean isVersioned(StoreSpec store) {
-        return store.shape().kind() == StoreShape.Kind.VERSIONED;
+                        HoldGraph.usersOf(part, store)
+                                .map(user -> of(user.name()))
+                                .toList()));
+        part.nodes().stream()
+                .filter(node -> !(node instanceof SourceNode))
+                .forEach(node -> plan.holds()
+                        .awaitedBy(plan.part(part.id()), node.name())
+                        .forEach(input -> of(node.name()).inputs.add(of(input))));
     }
 
     private static void addWithInputs(EventClock clock, Set<EventClock> found) {
@@ -232,12 +187,12 @@ public final class TaskClock {
     }
 
     /**
-     * Returns the {@linkplain EventClock#timeOf clock} of a node's store. The history of a versioned store waits for the
-     * records that are held before any of its users.
+     * Returns the {@linkplain EventClock#timeOf clock} of a node's store, which keeps its entries for the records
+     * that are held before any of its users.
      */
     public LongUnaryOperator ofStore(String store, String node) {
         EventClock own = of(node);
-        List<EventClock> users = usersOfVersions.getOrDefault(store, List.of());
+        List<EventClock> users = usersOfStores.getOrDefault(store, List.of());
         return timestampMs -> {
             long timeMs = own.timeOf(timestampMs);
             for (int i = 0; i < users.size(); i++) {
@@ -350,6 +305,7 @@ public final class TaskClock {
         long timeMs = Math.min(clock.watermarkMs, heldMs);
         if (step.hasTime && timeMs > clock.timeMs && !clock.isStopped()) {
             clock.timeMs = timeMs;
+            sequencer.beginAdvance(step.stage.number);
             hasForwarded = receiver.onWatermark(clock.node, timeMs);
         }
         clock.heldMs = step.own == null ? heldMs : Math.min(heldMs, step.own.update(clock.ownHold.getAsLong()));

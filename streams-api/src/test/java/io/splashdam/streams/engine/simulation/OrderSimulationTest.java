@@ -23,13 +23,43 @@ class OrderSimulationTest {
         run(Long.getLong("simulation.seed", -SEEDS / 3), Integer.getInteger("simulation.seeds", SEEDS));
     }
 
+    @Test
+    void joinsWithSharedTablesLoseNoHeldRecord() {
+        run(Simulation.FIRST_SEED_WITH_TABLES, 20);
+    }
+
     /** These found overlapping joins with different numbers of partitions, and records that overtook a watermark or a hold. */
     @ParameterizedTest
     @ValueSource(
             longs = {
-                1_000_627, 1_015_168, 1_871, 3_354, 3_935, 1_001_168, 1_001_415, 1_001_492, 1_001_831, 1_001_957,
-                1_004_110, 1_004_474, 1_001_078, 1_001_642, 1_002_509, 1_002_518, 1_002_949, 1_003_322, 1_003_408,
-                1_003_908, 1_004_136, 1_004_768, 1_004_926
+                1_000_627,
+                1_015_168,
+                1_871,
+                3_354,
+                3_935,
+                1_001_168,
+                1_001_415,
+                1_001_492,
+                1_001_831,
+                1_001_957,
+                1_004_110,
+                1_004_474,
+                1_001_078,
+                1_001_642,
+                1_002_509,
+                1_002_518,
+                1_002_949,
+                1_003_322,
+                1_003_408,
+                1_003_908,
+                1_004_136,
+                1_004_768,
+                1_004_926,
+                10_000_117,
+                10_000_423,
+                10_001_722,
+                10_003_970,
+                10_008_133
             })
     void seedThatHasFailedInTheSoak(long seed) {
         run(seed, 1);
@@ -39,6 +69,12 @@ class OrderSimulationTest {
     @Tag("soak")
     void manyDeploymentsGiveTheResultsOfOneThread() {
         run(Long.getLong("simulation.seed", 1_000_000), Integer.getInteger("simulation.seeds", SOAK_SEEDS));
+    }
+
+    @Test
+    @Tag("soak")
+    void manyJoinsWithSharedTablesLoseNoHeldRecord() {
+        run(Simulation.FIRST_SEED_WITH_TABLES, SOAK_SEEDS / 4);
     }
 
     @Test
@@ -58,7 +94,7 @@ class OrderSimulationTest {
             } catch (RuntimeException | AssertionError e) {
                 String message = "Seed " + seed + " found: " + e + "\n" + simulation
                         + "\nRepeat with: mvn -pl streams-api -am test -Dtest=OrderSimulationTest"
-                        + " -DargLine='-Dsimulation.seed=" + seed + " -Dsimulation.seeds=1'";
+                        + " -Dsimulation.seed=" + seed + " -Dsimulation.seeds=1";
                 if (System.getProperty("simulation.continue") == null) {
                     throw new AssertionError(message, e);
                 }

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.SimulatedThread;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -69,6 +70,15 @@ record Pipeline(
                 .filter(exchange ->
                         SimulatedThread.order(id, exchange, applications).gaps().isEmpty())
                 .toList();
+    }
+
+    /** Returns false or throws if the start of an application is refused. */
+    boolean canStart() {
+        applications
+                .values()
+                .forEach(topology -> TaskPlan.of(topology, this::partitionCount)
+                        .expectKeysInOneTask(topology, this::partitionCount));
+        return applications.keySet().stream().noneMatch(id -> exchanges(id).isEmpty());
     }
 
     boolean hasHolds(String id) {

@@ -60,6 +60,21 @@ final class PlainLoops {
         return joined;
     }
 
+    /** Joins each record with the last row of its key that is not after it. The rows are in the order of time. */
+    static List<Message> joinAsOf(List<Message> records, List<Message> rows) {
+        List<Message> joined = new ArrayList<>();
+        for (Message record : records) {
+            String value = null;
+            for (Message row : rows) {
+                if (row.keyText().equals(record.keyText()) && row.timestampMs() <= record.timestampMs()) {
+                    value = row.valueText();
+                }
+            }
+            joined.add(pair(record, record.valueText(), value));
+        }
+        return joined;
+    }
+
     private static Message pair(Message later, String left, String right) {
         return Message.of(later.timestampMs(), later.keyText(), Values.combine(left, right));
     }

@@ -3,7 +3,9 @@ package io.splashdam.streams.engine.simulation;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
@@ -11,6 +13,7 @@ import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Retry;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.StreamJoined;
@@ -19,10 +22,12 @@ import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.TimestampExtractor;
+import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.Stores;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +38,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Bytes;
 
 /**
  * Generates pipelines with watermarks, delays, retries and outer joins before a window, a join or a processor. These
@@ -59,6 +65,16 @@ final class RandomHolds {
     private StreamsBuilder builder = new StreamsBuilder();
     private boolean hasHolds;
     private boolean hasOwnTopics;
+    private boolean mayJoinTables;
+
+    /** The tables of the current application. */
+    private final Map<TableKind, KTable<String, String>> tables = new EnumMap<>(TableKind.class);
+
+    private enum TableKind {
+        PLAIN,
+        TIME_TO_LIVE,
+        VERSIONED
+    }
 
     /** A stream, and how a plain loop computes its records from the input. */
     private record Chain(KStream<String, String> stream, Function<List<SourceRecord>, List<Message>> records) {
@@ -85,6 +101,22 @@ final class RandomHolds {
 
     static Scenario scenario(Random random, OpenCalls calls, InstantSource clock) {
         return new RandomHolds(random, calls, clock).generate();
+    }
+
+    /** A table that is joined before and behind a repartitioning makes a cycle, and some cycles are refused. */
+    static Scenario scenarioWithTables(Random random, OpenCalls calls, InstantSource clock) {
+        while (true) {
+            RandomHolds holds = new RandomHolds(random, calls, clock);
+            holds.mayJoinTables = true;
+            try {
+                Scenario scenario = holds.generate();
+                if (holds.hasHolds && !holds.switchesToArrival && holds.pipeline.canStart()) {
+                    return scenario;
+                }
+            } catch (TopologyException | StartFailure refused) {
+                // The next pipeline is tried.
+            }
+        }
     }
 
     private Scenario generate() {
@@ -124,6 +156,7 @@ final class RandomHolds {
         Chain right = source();
         long differenceMs = 100L << random.nextInt(5);
         describe("  outerJoin of both, " + differenceMs);
+        hasHolds |= mayJoinTables;
         JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(differenceMs), grace());
         return new Chain(
                 left.stream()
@@ -141,19 +174,51 @@ final class RandomHolds {
                 ? consumed.withWatermarks(Watermarks.outOfOrderness(Duration.ofMillis(disorderMs)))
                 : consumed;
         describe("stream " + topic);
-        return new Chain(
-                builder.stream(topic, consumed),
-                input -> input.stream()
-                        .filter(record -> record.partition().topic().equals(topic))
-                        .map(SourceRecord::message)
-                        .toList());
+        return new Chain(builder.stream(topic, consumed), input -> recordsOf(topic, input));
     }
 
     private Chain withSteps(Chain chain, boolean mayChangeApplication) {
         for (int count = random.nextInt(5); count > 0; count--) {
-            chain = step(chain, mayChangeApplication);
+            chain = withLookup(step(chain, mayChangeApplication));
         }
         return chain;
+    }
+
+    /**
+     * A held record may get any later row of a table without versions, and disorder changes versions after the join. The
+     * row is therefore added to the value only if neither applies. No join may lose a record.
+     */
+    private Chain withLookup(Chain chain) {
+        if (!mayJoinTables || random.nextBoolean()) {
+            return chain;
+        }
+        TableKind kind = TableKind.values()[random.nextInt(TableKind.values().length)];
+        describe("  leftJoin with the table " + kind);
+        KTable<String, String> table = tables.computeIfAbsent(kind, this::table);
+        if (kind != TableKind.VERSIONED || disorderMs > 0) {
+            return chain.with(chain.stream().leftJoin(table, (value, row) -> value));
+        }
+        String topic = table.queryableStoreName();
+        return new Chain(
+                chain.stream().leftJoin(table, Values::combine),
+                input -> PlainLoops.joinAsOf(chain.records().apply(input), recordsOf(topic, input)));
+    }
+
+    private static List<Message> recordsOf(String topic, List<SourceRecord> input) {
+        return input.stream()
+                .filter(record -> record.partition().topic().equals(topic))
+                .map(SourceRecord::message)
+                .toList();
+    }
+
+    private KTable<String, String> table(TableKind kind) {
+        String topic = topic("table");
+        pipeline.inputs().put(topic, Pipeline.Kind.TABLE);
+        Duration history = Duration.ofMillis(disorderMs + RandomInput.TICK_MS);
+        Materialized<String, String, KeyValueStore<Bytes, byte[]>> store = kind == TableKind.VERSIONED
+                ? Materialized.as(Stores.persistentVersionedKeyValueStore(topic, history))
+                : Materialized.as(topic);
+        return builder.table(topic, kind == TableKind.TIME_TO_LIVE ? store.withTtl(history) : store);
     }
 
     private Chain step(Chain chain, boolean mayChangeApplication) {
@@ -294,13 +359,17 @@ final class RandomHolds {
                 .withLateRecords(LATE);
         boolean isOuter = isExact() && random.nextBoolean();
         describe((isOuter ? "outerJoin " : "join ") + differenceMs + ", grace " + grace());
-        (isOuter
-                        ? left.stream().outerJoin(right.stream(), Values::combine, windows, joined)
-                        : left.stream().join(right.stream(), Values::combine, windows, joined))
-                .to(RESULTS);
+        KStream<String, String> pairs = isOuter
+                ? left.stream().outerJoin(right.stream(), Values::combine, windows, joined)
+                : left.stream().join(right.stream(), Values::combine, windows, joined);
+        Chain results = new Chain(
+                pairs,
+                input -> PlainLoops.join(
+                        left.records().apply(input), right.records().apply(input), differenceMs, isOuter));
+        results = mayJoinTables ? withLookup(results.with(pairs.repartition())) : results;
+        results.stream().to(RESULTS);
         pipeline.outputs().put(RESULTS, Pipeline.Kind.STREAM);
-        return input -> Results.records(
-                PlainLoops.join(left.records().apply(input), right.records().apply(input), differenceMs, isOuter));
+        return results.records().andThen(Results::records);
     }
 
     /** In live input, a partition without records keeps the watermark back, and so do held records. */
@@ -326,6 +395,7 @@ final class RandomHolds {
                         "app" + (pipeline.applications().size() + 1),
                         builder.build().unwrap(ProcessorTopology.class).snapshot());
         builder = new StreamsBuilder();
+        tables.clear();
     }
 
     private void describe(String line) {

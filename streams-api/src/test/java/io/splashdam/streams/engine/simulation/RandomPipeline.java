@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
@@ -41,12 +40,7 @@ final class RandomPipeline {
 
     /** Returns false also for pipelines in which time waits for held records, which are left to {@link RandomHolds}. */
     static boolean canStart(Pipeline pipeline) {
-        pipeline.applications()
-                .values()
-                .forEach(topology -> TaskPlan.of(topology, pipeline::partitionCount)
-                        .expectKeysInOneTask(topology, pipeline::partitionCount));
-        return pipeline.applications().keySet().stream()
-                .noneMatch(id -> pipeline.exchanges(id).isEmpty() || pipeline.hasHolds(id));
+        return pipeline.canStart() && pipeline.applications().keySet().stream().noneMatch(pipeline::hasHolds);
     }
 
     /** @param calls null for the reference, which calls the function of {@code mapAsync} directly */

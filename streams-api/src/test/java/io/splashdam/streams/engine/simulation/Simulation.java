@@ -25,6 +25,9 @@ final class Simulation {
 
     private static final int MAX_STEPS = 100_000;
 
+    /** From this seed on, all pipelines have held records and joins with shared tables. */
+    static final long FIRST_SEED_WITH_TABLES = 10_000_000;
+
     private final Random random;
     private final OpenCalls calls;
     private final SimulatedLog log;
@@ -48,6 +51,8 @@ final class Simulation {
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
         if (seed < 0 && seed % 2 == 0) {
             scenario = RandomItems.scenario(random, Item.Kind.number(seed / 2));
+        } else if (seed >= FIRST_SEED_WITH_TABLES) {
+            scenario = RandomHolds.scenarioWithTables(random, calls, clock);
         } else {
             scenario = random.nextInt(3) == 0
                     ? RandomHolds.scenario(random, calls, clock)
