@@ -14,6 +14,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.GlobalKTable;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.processor.StateStore;
@@ -22,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.serialization.Serdes;
@@ -136,6 +138,31 @@ class GlobalTableAppIT {
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining("to have the kind WINDOW");
             }
+        }
+    }
+
+    /** A further operator changes the generated name of the store. */
+    @Test
+    void storeWithANewNameIsFilledAgain() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("cities");
+            rig.lines.writeByKey("cities", "c", "city");
+            for (boolean isChanged : List.of(false, true)) {
+                rig.lines.writeByKey("in", "user", "c");
+                try (KafkaStreams app = rig.start(Rig.Mode.EMBEDDED, builder -> {
+                    KStream<String, String> users = builder.stream("in");
+                    (isChanged ? users.filter((user, city) -> true) : users)
+                            .join(
+                                    builder.<String, String>globalTable("cities"),
+                                    (user, city) -> city,
+                                    (city, name) -> name)
+                            .to("out");
+                })) {
+                    Rig.catchUp(app);
+                }
+            }
+
+            assertThat(rig.lines.values("out")).containsExactly("city", "city");
         }
     }
 

@@ -101,7 +101,7 @@ public final class GlobalStores implements AutoCloseable {
             task.onCommitted(Map.of(store, 0L), nowMs);
         }
 
-        /** Returns false if the store was filled from an earlier topic with the same name. */
+        /** Returns false if the store was filled from an earlier topic with the same name, or had other {@link #contents}. */
         boolean hasSameTopic() {
             byte[] stored = stores.store(positions).get(key(TOPIC_ID_KEY));
             return stored == null || new String(stored, StandardCharsets.UTF_8).equals(topicId);
@@ -141,7 +141,7 @@ public final class GlobalStores implements AutoCloseable {
         for (SubTopology part : topology.globals()) {
             String topic = part.sources().get(0).topics().get(0);
             int partitions = partitions(part);
-            FilledStore store = open(part, logClient.topicId(topic) + schemas(part), nowMs);
+            FilledStore store = open(part, logClient.topicId(topic) + contents(part), nowMs);
             byTopic.put(topic, store);
             offsets.putAll(offsets(store, topic, partitions, nowMs));
             // From now on the store is read, and must not be discarded.
@@ -164,15 +164,18 @@ public final class GlobalStores implements AutoCloseable {
         topology.globals().forEach(this::partitions);
     }
 
-    /** Returns a text that changes with the schemas of a store, so that it is then filled from its topic again. */
-    private String schemas(SubTopology part) {
+    /**
+     * Returns a text that changes with the name and the schemas of a store, so that it is then filled from its topic
+     * again. A store with a new name is empty, but finds the offsets of the previous one.
+     */
+    private String contents(SubTopology part) {
         StoreSerdes chosen = topology.storeSerdes(part.stores().get(0).name());
         return Stream.of(
                         chosen.key() != null ? chosen.key() : serdes.key(),
                         chosen.value() != null ? chosen.value() : serdes.value())
                 .flatMap(serde -> Stream.ofNullable(RegistrySerde.of(serde)))
                 .map(serde -> " " + UUID.nameUUIDFromBytes(serde.storedSchema().getBytes(StandardCharsets.UTF_8)))
-                .collect(Collectors.joining());
+                .collect(Collectors.joining("", " " + part.stores().get(0).storedName(), ""));
     }
 
     private int partitions(SubTopology part) {
@@ -245,9 +248,9 @@ public final class GlobalStores implements AutoCloseable {
                 isTrusted &= position == StateBackend.NO_POSITION
                         || (position >= log.beginningOffset()
                                 && position <= log.endOffset()
-                                && (position == log.endOffset()
-                                        || inStepMs == StateBackend.NO_TIME
-                                        || nowMs - inStepMs < log.deleteRetentionMs()));
+                                // A crash can leave the offsets of a store that has been discarded.
+                                && inStepMs != StateBackend.NO_TIME
+                                && (position == log.endOffset() || nowMs - inStepMs < log.deleteRetentionMs()));
                 offsets.put(new TopicPartition(topic, i), Math.max(position, log.beginningOffset()));
                 if (log.endOffset() > Math.max(position, log.beginningOffset())) {
                     unreachedEnds.put(new TopicPartition(topic, i), log.endOffset());
