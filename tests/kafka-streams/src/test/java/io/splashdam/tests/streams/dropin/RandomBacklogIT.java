@@ -163,7 +163,7 @@ class RandomBacklogIT {
                 Mode reference = reference(mode, backlog);
                 Map<String, List<String>> compared =
                         new TreeMap<>(reference == Mode.APACHE ? expected : run(reference, seed, backlog));
-                compared.keySet().removeIf(name -> mode == Mode.CHANGED && name.startsWith("calls"));
+                compared.keySet().removeIf(name -> mode == Mode.CHANGED && dependsOnRestarts(name, backlog));
                 difference = difference(compared, run(mode, seed, backlog));
             } catch (Exception e) {
                 difference = stackTrace(e);
@@ -177,6 +177,15 @@ class RandomBacklogIT {
             System.out.println("Seed " + seed + " differs. Repeat it with: " + command(seed) + "\n" + backlog + report);
         }
         return failed;
+    }
+
+    /** As in Kafka Streams, a restarted store of sliding windows shows expired windows until it gets a record. */
+    private static boolean dependsOnRestarts(String result, Backlog backlog) {
+        return result.startsWith("calls")
+                || (result.startsWith("store ")
+                        && backlog.toString()
+                                .matches(
+                                        "(?s).*sliding windows: [^\\n]*SHORT[^\\n]* " + result.substring(6) + "\\b.*"));
     }
 
     /** Returns the mode whose results another one must have. */
@@ -214,8 +223,9 @@ class RandomBacklogIT {
         try {
             return run(mode, seed, backlog, false);
         } catch (InvocationTargetException e) {
-            // A packed exchange refuses a cycle whose order an operator observes.
-            if (!String.valueOf(e.getCause()).contains("lead back to their tasks")) {
+            // A cycle whose order an operator observes is refused with a packed exchange, or if it has a topic of the
+            // user.
+            if (!String.valueOf(e.getCause()).matches("(?s).*leads? back to (their|the) tasks.*")) {
                 throw e;
             }
             return run(mode, seed, backlog, true);
@@ -278,7 +288,9 @@ class RandomBacklogIT {
         String inMemory = "local".equals(exchange) ? "|-repartition|-subscription-" : "";
         String steps = backlog.toString();
         boolean mayPassHistory = steps.contains("history=20 ") && steps.contains("stream-table join");
+        boolean mayFilterInitialValue = steps.matches("(?s).*windows: [^\\n]*SHORT_WITHOUT_CACHE[^\\n]* filter .*");
         return mayPassHistory
+                || mayFilterInitialValue
                 || steps.matches("(?si).*(OUTERSHARED|shared-join|session|table-table join" + inMemory + ").*");
     }
 
