@@ -540,7 +540,8 @@ public class KafkaStreams implements AutoCloseable {
     /**
      * Waits until all records that are in the source topics now have been processed and committed, and the stores
      * have been restored. This includes what they cause in topics that the topology both writes and reads, and the dead letters
-     * that were replayed to the retries of this instance, but not later records of global stores. Returns false on timeout, or if the application has been closed.
+     * that were replayed to the retries of this instance, but not later records of global stores. A record that waits in a
+     * delay or retry counts as processed. Returns false on timeout, or if the application has been closed.
      *
      * @throws io.splashdam.streams.errors.StreamsException if it has failed; the cause is {@link #failure}
      */
@@ -557,7 +558,7 @@ public class KafkaStreams implements AutoCloseable {
      * An instance that stands by waits for the active one.
      *
      * <p>The windows remain closed, so that records for them are late in a later run. They are not closed while
-     * a delay or retry before them holds records.
+     * a delay or retry before them holds records. The records of other delays and retries stay stored, which is logged.
      *
      * @return true if everything has been committed in time. After a timeout, the next call continues. False if the
      *     application has been closed

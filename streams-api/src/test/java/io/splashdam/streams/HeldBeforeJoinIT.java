@@ -39,7 +39,7 @@ class HeldBeforeJoinIT {
         return stream.delay(Duration.ofMillis(System.currentTimeMillis() + 1_500));
     }
 
-    private static void writeFinalWindows(KStream<String, String> stream) {
+    static void writeFinalWindows(KStream<String, String> stream) {
         stream.groupByKey()
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
                 .emitStrategy(EmitStrategy.onWindowClose())

@@ -7,7 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.engine.app.EndOfInput;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
@@ -52,6 +56,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Time does not overtake the records that an operator holds, so later windows need no grace period for them. */
 class HeldWatermarkIT {
@@ -458,7 +463,18 @@ class HeldWatermarkIT {
             retried(in).to((key, value, context) -> "other");
         });
         catchUp(app);
-        assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+        var logger = (Logger) LoggerFactory.getLogger(EndOfInput.class);
+        var logged = new ListAppender<ILoggingEvent>();
+        logged.start();
+        logger.addAppender(logged);
+        try {
+            assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+        } finally {
+            logger.detachAppender(logged);
+        }
+        assertThat(logged.list)
+                .hasSize(2)
+                .allMatch(event -> event.getFormattedMessage().contains("records still wait in"));
     }
 
     @Test

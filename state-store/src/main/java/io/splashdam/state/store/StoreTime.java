@@ -54,7 +54,8 @@ public final class StoreTime {
         return clock != null;
     }
 
-    long timeOf(long timestampMs) {
+    /** Returns the time to which the {@linkplain #setClock clock} lets a timestamp advance the store, or -1. */
+    public long timeOf(long timestampMs) {
         return clock == null ? timestampMs : clock.applyAsLong(timestampMs);
     }
 

@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -39,6 +40,10 @@ public final class EndOfInput {
     private final boolean keepsWindows;
 
     private final List<Step> steps = new ArrayList<>();
+
+    /** The delays and retries that the end does not wait for, because no window follows them. */
+    private final List<String> unawaited = new ArrayList<>();
+
     // The results of the current step, one for each thread.
     private final List<CompletableFuture<Boolean>> futures = new ArrayList<>();
     private int next;
@@ -72,6 +77,9 @@ public final class EndOfInput {
             for (int i = 0; i < part.nodes().size(); i++) {
                 if (part.nodes().get(i) instanceof ProcessorNode node
                         && !node.stores().isEmpty()) {
+                    if (node.operator().orderUse() == OrderUse.DELAYS && !awaited.contains(node.name())) {
+                        unawaited.add(node.name());
+                    }
                     for (Predicate<TaskId> tasks : inTurns(part.id(), node.name())) {
                         steps.add(new Step(
                                 tasks, node.name(), EndMarks.of(i + 1, keepsWindows), awaited.contains(node.name())));
@@ -131,12 +139,14 @@ public final class EndOfInput {
         if (!runAlone()) {
             throw new TimeoutException();
         }
-        return onThreads(engine -> {
+        boolean hasMarked = onThreads(engine -> {
             // No node has an empty name, so this only commits the marks.
             boolean isMarked = engine.endInput(layout.tasks(), "", EndMarks.ofAll(keepsWindows));
             engine.onInputEnded();
             return isMarked;
         });
+        futures.clear();
+        return hasMarked;
     }
 
     private boolean runAlone() throws InterruptedException, TimeoutException {
@@ -150,6 +160,11 @@ public final class EndOfInput {
             if ((awaitThreads() || step.isAwaited()) && !catchUp()) {
                 return false;
             }
+            futures.clear();
+        }
+        if (!unawaited.isEmpty()) {
+            awaitThreads();
+            onThreads(this::reportHeld);
             futures.clear();
         }
         next = 0;
@@ -167,7 +182,7 @@ public final class EndOfInput {
                 if (open.isEmpty()) {
                     onThreads(engine -> {
                         engine.onInputEnded();
-                        return true;
+                        return reportHeld(engine);
                     });
                     return true;
                 }
@@ -207,6 +222,17 @@ public final class EndOfInput {
             report(reason);
             pause(reason);
         }
+    }
+
+    /** Returns true if records still wait. */
+    private boolean reportHeld(TaskEngine engine) {
+        List<String> holding = unawaited.stream().filter(engine::holdsRecords).toList();
+        holding.forEach(node -> log.warn(
+                "Application {}: the input has ended, but records still wait in {}. They are stored, and are forwarded"
+                        + " when they are due and the application runs",
+                app.context().applicationId(),
+                app.started().topology().nodeLabel(node)));
+        return !holding.isEmpty();
     }
 
     private void pause(String reason) throws InterruptedException, TimeoutException {

@@ -91,7 +91,13 @@ final class HeldRecords {
         // An earlier run may have left records in the store.
         this.callMs = context.progress().wallClockMs();
         this.call = punctuations.byWallClockFrom(name, callMs, 1, this::release);
-        context.clock().declareHeld(this::oldestMs);
+        context.clock().declareHeld(this::oldestMs, this::hasRecords);
+    }
+
+    private boolean hasRecords() {
+        try (StateCursor cursor = store.range(rest, MARK)) {
+            return cursor.next();
+        }
     }
 
     private long oldestMs() {

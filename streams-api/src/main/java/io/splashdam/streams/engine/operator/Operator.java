@@ -31,6 +31,14 @@ public interface Operator {
     }
 
     /**
+     * Advances to a stream time that held records have postponed (ADR 123), and returns true if that has forwarded
+     * records. Unlike a watermark, it must not expire entries that other users of a store still need.
+     */
+    default boolean catchUp(long timeMs) {
+        return false;
+    }
+
+    /**
      * Closes all windows that hold records and forwards everything that waits for time to advance. Called when the
      * input has ended and everything has been committed, once for each operator, upstream operators first. Windows that
      * were closed here stay closed after a restart.

@@ -42,6 +42,11 @@ public final class WithoutFlush implements Operator {
     }
 
     @Override
+    public boolean catchUp(long timeMs) {
+        return operator.catchUp(timeMs);
+    }
+
+    @Override
     public long nextClosingMs() {
         return operator.nextClosingMs();
     }

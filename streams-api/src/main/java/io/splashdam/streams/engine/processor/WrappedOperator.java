@@ -128,6 +128,11 @@ final class WrappedOperator implements Operator, Output.Interceptor {
     }
 
     @Override
+    public boolean catchUp(long timeMs) {
+        return ask(() -> operator.catchUp(timeMs));
+    }
+
+    @Override
     public long nextClosingMs() {
         return operator.nextClosingMs();
     }

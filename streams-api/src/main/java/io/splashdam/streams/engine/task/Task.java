@@ -228,6 +228,9 @@ public final class Task implements TimedTask, AutoCloseable {
     }
 
     private boolean onWatermark(String node, long watermarkMs) {
+        if (!usesWatermarks()) {
+            return call(node, operator -> operator.catchUp(watermarkMs));
+        }
         taskProgress.setStreamTime(node, watermarkMs);
         boolean hasForwarded = call(node, operator -> operator.onWatermark(watermarkMs));
         return punctuations.runByStreamTime(node, watermarkMs) || hasForwarded;

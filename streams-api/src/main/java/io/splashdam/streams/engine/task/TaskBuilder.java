@@ -323,6 +323,10 @@ public final class TaskBuilder {
         if (environment.order().isBackfill() && closesByTime(node)) {
             taskProgress.clock().of(node.name()).stop(taskProgress.operatorTimes());
         }
+        if (order.catchesUp(part.id(), node.name())) {
+            String name = topology.storedName(node.stores().get(0));
+            taskProgress.clock().of(node.name()).keepPostponed(taskProgress.operatorTimes(), name);
+        }
         return meter.of(node.name()).call(() -> factory.create(context.of(node, stores)));
     }
 

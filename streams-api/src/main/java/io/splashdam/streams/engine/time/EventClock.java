@@ -27,6 +27,8 @@ public final class EventClock {
 
     LongSupplier ownHold = () -> HeldTimes.NOTHING;
 
+    private BooleanSupplier isHolding = () -> ownHold.getAsLong() != HeldTimes.NOTHING;
+
     /** The oldest timestamp that is held before the node. */
     long heldBeforeMs = HeldTimes.NOTHING;
 
@@ -43,6 +45,9 @@ public final class EventClock {
 
     /** The greatest timestamp that has not advanced the time, because the clock is stopped. */
     private long latestMs = WatermarkInput.NONE;
+
+    /** The greatest timestamp that has not advanced stream time, because records were held before the node. */
+    long postponedMs = WatermarkInput.NONE;
 
     EventClock(String node, boolean usesWatermarks, LongPredicate isFuture) {
         this.node = node;
@@ -76,9 +81,23 @@ public final class EventClock {
         return !isStopped;
     }
 
-    /** Returns the time to which a timestamp may advance the node, or -1. */
+    /** Returns the time to which a timestamp may advance the node, or -1. The rest follows when the holds end. */
     public long timeOf(long timestampMs) {
-        return admits(timestampMs) ? Math.min(timestampMs, heldBeforeMs) : WatermarkInput.NONE;
+        if (!admits(timestampMs)) {
+            return WatermarkInput.NONE;
+        }
+        if (timestampMs > heldBeforeMs) {
+            postponedMs = Math.max(postponedMs, timestampMs);
+        }
+        return Math.min(timestampMs, heldBeforeMs);
+    }
+
+    /** Makes the time that holds have postponed survive a restart. */
+    public void keepPostponed(OperatorTimes kept, String name) {
+        kept.keepAside(
+                name + " postponed",
+                () -> postponedMs > timeMs ? postponedMs : WatermarkInput.NONE,
+                committedMs -> postponedMs = Math.max(postponedMs, committedMs));
     }
 
     /** Returns the stream time of an operator after it has received a record. With watermarks it does not change. */
@@ -98,9 +117,15 @@ public final class EventClock {
         ownHold = oldestMs;
     }
 
+    /** Like {@link #declareHeld(LongSupplier)}, with a faster way to find out whether there are any records. */
+    public void declareHeld(LongSupplier oldestMs, BooleanSupplier hasRecords) {
+        ownHold = oldestMs;
+        isHolding = hasRecords;
+    }
+
     /** Returns true if the node holds records now. */
     public boolean isHolding() {
-        return ownHold.getAsLong() != HeldTimes.NOTHING;
+        return isHolding.getAsBoolean();
     }
 
     /** Returns a watermark that holds for all further records behind the node, apart from held ones. */

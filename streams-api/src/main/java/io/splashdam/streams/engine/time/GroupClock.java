@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Advances the clocks of tasks that take their records in one order, and that have watermarks or held records before them:
@@ -55,6 +57,7 @@ public final class GroupClock {
         this.upstreamFirst = List.copyOf(tasks.keySet());
         this.inputs = inputs;
         this.drainExchanges = drainExchanges;
+        inputs.forEach(input -> input.setReaderTime(this::latestTimestampMs));
         tasks.forEach((task, part) -> {
             task.afterCalls(() -> advance(WatermarkInput.NONE));
             part.sinks().stream()
@@ -100,6 +103,10 @@ public final class GroupClock {
                 }
             }
         });
+    }
+
+    private long latestTimestampMs() {
+        return inputs.stream().mapToLong(PartitionClock::partitionTimeMs).reduce(WatermarkInput.NONE, Math::max);
     }
 
     private static boolean leadsBack(String topic, Collection<SubTopology> upstreamFirst) {
@@ -189,9 +196,17 @@ public final class GroupClock {
     /** Passes the times of the outputs to the inputs. Returns those whose offsets have to be committed with them. */
     public List<TopicPartition> onCommit(long nowMs) {
         Map<Long, WriterTime> times = times();
+        // Released records and the end of a hold advance the times of operators, although no offset changes.
+        Set<TaskId> advanced = upstreamFirst.stream()
+                .filter(task ->
+                        !task.clock().usesWatermarks() && task.operatorTimes().hasChanged())
+                .map(TimedTask::id)
+                .collect(Collectors.toSet());
         List<TopicPartition> changed = new ArrayList<>();
         for (PartitionClock input : inputs) {
-            if (input.setOutputTimes(times)) {
+            if (input.setOutputTimes(times)
+                    || advanced.contains(
+                            new TaskId(input.subTopology(), input.partition().partition()))) {
                 changed.add(input.partition());
             }
         }

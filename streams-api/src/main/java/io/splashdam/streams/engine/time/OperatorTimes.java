@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class OperatorTimes {
     private static final int MAX_MOVED_PER_STORE = 64;
 
     private final Map<String, Time> times = new HashMap<>();
+    private long[] checkedMs = {};
     private volatile boolean hasTimes;
     private volatile long earliestMs = WatermarkInput.NONE;
 
@@ -43,6 +45,11 @@ public final class OperatorTimes {
     public void inherit(String name, LongConsumer resume) {
         LongAccumulator inheritedMs = new LongAccumulator(Math::max, WatermarkInput.NONE);
         add(name, new Time(inheritedMs::get, resume.andThen(inheritedMs::accumulate), false));
+    }
+
+    /** Keeps a time that an operator has not reached yet. It does not count for {@link #earliestMs}. */
+    void keepAside(String name, LongSupplier read, LongConsumer resume) {
+        add(name, new Time(read, resume, false));
     }
 
     private void add(String name, Time time) {
@@ -86,6 +93,16 @@ public final class OperatorTimes {
             }
         }
         earliestMs = earliest;
+    }
+
+    /** Returns true if a time differs from that of the last call. */
+    public boolean hasChanged() {
+        long[] nowMs = times.values().stream()
+                .mapToLong(time -> time.read().getAsLong())
+                .toArray();
+        boolean hasChanged = !Arrays.equals(nowMs, checkedMs);
+        checkedMs = nowMs;
+        return hasChanged;
     }
 
     private static long earlier(long knownMs, long timeMs) {

@@ -260,6 +260,13 @@ public final class OrderPlan {
                         : observers.releasesToJoinByTime(part, node.name()));
     }
 
+    /** Returns true if a node advances to its postponed stream time as soon as the holds before it end (ADR 123). */
+    public boolean catchesUp(int subTopology, String node) {
+        return isTimed(subTopology)
+                && watermarkBoundMs(subTopology) < 0
+                && observers.closesByTime(part(subTopology), node);
+    }
+
     /** Requires a sub-topology that {@link #isTimed}. */
     HoldGraph holds() {
         return holds;

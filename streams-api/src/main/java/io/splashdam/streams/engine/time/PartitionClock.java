@@ -7,6 +7,7 @@ import io.splashdam.streams.kstream.Watermarks;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,6 +154,11 @@ public final class PartitionClock {
         boolean hasChanged = !outputTimes.equals(times);
         outputTimes = times;
         return hasChanged;
+    }
+
+    /** Sets the time that the reader has reached in all its inputs. After a restart, an earlier promise says nothing about holds. */
+    void setReaderTime(LongSupplier timeMs) {
+        writers.setReaderTime(timeMs);
     }
 
     TopicPartition partition() {

@@ -57,7 +57,9 @@ public final class TaskClock {
 
     /**
      * @param before null unless the node is a source
-     * @param own null unless a later node waits for the records that this one holds
+     * @param own null unless a later node waits for the records that this one holds, or releases when it catches up
+     * @param isAwaited true if later nodes wait for the records that this one holds
+     * @param catchesUp see {@link OrderPlan#catchesUp}
      * @param hasTime true if the node has a store or timers
      */
     private record Step(
@@ -65,6 +67,8 @@ public final class TaskClock {
             Stage stage,
             @Nullable DelayedHold before,
             @Nullable DelayedHold own,
+            boolean isAwaited,
+            boolean catchesUp,
             boolean hasTime) {}
 
     /** A watermark or a hold that a commit stores together with waiting records. */
@@ -114,7 +118,7 @@ public final class TaskClock {
             return;
         }
         // Nothing is known about holds before the first advance.
-        clocks.values().forEach(clock -> clock.heldBeforeMs = WatermarkInput.NONE);
+        clocks.values().forEach(clock -> clock.heldBeforeMs = clock.heldMs = WatermarkInput.NONE);
         connect(part, plan);
         Set<EventClock> ordered = new LinkedHashSet<>();
         part.nodes().forEach(node -> addWithInputs(of(node.name()), ordered));
@@ -123,9 +127,10 @@ public final class TaskClock {
         Map<Integer, Stage> byNumber = new TreeMap<>();
         for (EventClock clock : ordered) {
             ProcessorNode node = nodes.get(clock.node) instanceof ProcessorNode processor ? processor : null;
-            boolean isAwaited = node != null
-                    && (usesWatermarks || plan.holdsStreamTime(plan.part(part.id()), node))
-                    && part.childrenOf(clock.node).stream().anyMatch(child -> plan.needsOrder(part, child.name()));
+            boolean isAwaited = node != null && (usesWatermarks || plan.holdsStreamTime(plan.part(part.id()), node));
+            boolean catchesUp = plan.catchesUp(part.id(), clock.node);
+            boolean isObserved =
+                    part.childrenOf(clock.node).stream().anyMatch(child -> plan.needsOrder(part, child.name()));
             boolean hasTime =
                     node != null && (!node.stores().isEmpty() || node.operator().isCustom());
             Stage stage = byNumber.computeIfAbsent(
@@ -134,7 +139,9 @@ public final class TaskClock {
                     clock,
                     stage,
                     nodes.get(clock.node) instanceof SourceNode ? sequencer.new DelayedHold() : null,
-                    isAwaited ? sequencer.new DelayedHold() : null,
+                    (isAwaited || catchesUp) && isObserved ? sequencer.new DelayedHold() : null,
+                    isAwaited,
+                    catchesUp,
                     hasTime));
         }
         stages.addAll(byNumber.values());
@@ -194,7 +201,7 @@ public final class TaskClock {
         EventClock own = of(node);
         List<EventClock> users = usersOfStores.getOrDefault(store, List.of());
         return timestampMs -> {
-            long timeMs = own.timeOf(timestampMs);
+            long timeMs = own.admits(timestampMs) ? timestampMs : WatermarkInput.NONE;
             for (int i = 0; i < users.size(); i++) {
                 timeMs = Math.min(timeMs, users.get(i).heldBeforeMs);
             }
@@ -302,13 +309,18 @@ public final class TaskClock {
         clock.heldBeforeMs = heldMs;
         boolean hasForwarded = false;
         clock.watermarkMs = step.stage.watermarkMs;
-        long timeMs = Math.min(clock.watermarkMs, heldMs);
+        long timeMs = Math.min(step.catchesUp ? clock.postponedMs : clock.watermarkMs, heldMs);
         if (step.hasTime && timeMs > clock.timeMs && !clock.isStopped()) {
             clock.timeMs = timeMs;
             sequencer.beginAdvance(step.stage.number);
             hasForwarded = receiver.onWatermark(clock.node, timeMs);
         }
-        clock.heldMs = step.own == null ? heldMs : Math.min(heldMs, step.own.update(clock.ownHold.getAsLong()));
+        if (step.own != null) {
+            long ownMs = step.isAwaited ? clock.ownHold.getAsLong() : HeldTimes.NOTHING;
+            // The end of an earlier hold may have made this node release records that now wait for calls.
+            heldMs = Math.min(heldMs, step.own.update(step.hasTime ? Math.min(heldMs, ownMs) : ownMs));
+        }
+        clock.heldMs = heldMs;
         return hasForwarded;
     }
 }

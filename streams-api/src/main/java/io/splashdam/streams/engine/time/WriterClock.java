@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.function.LongSupplier;
+
 /**
  * What a reader knows about one writer of its partition: from the writer's next record, or else from the last one and from
  * promises.
@@ -10,6 +12,7 @@ public final class WriterClock implements WatermarkInput {
     private final Frontier promises = new Frontier();
     private final Stamp record;
     private final long boundMs;
+    private final LongSupplier readerMs;
     private final Runnable onChange;
 
     /** The round of the last record that has been read. */
@@ -23,7 +26,9 @@ public final class WriterClock implements WatermarkInput {
     /** After a restart, the writer may hold anything until its first record or promise has arrived. */
     private long heldMs = NONE;
 
-    WriterClock(Stamp record, long boundMs, Runnable onChange) {
+    /** @param readerMs returns the greatest timestamp that the reader has processed, also in earlier runs */
+    WriterClock(Stamp record, long boundMs, LongSupplier readerMs, Runnable onChange) {
+        this.readerMs = readerMs;
         this.record = record;
         this.boundMs = boundMs;
         this.onChange = onChange;
@@ -49,6 +54,10 @@ public final class WriterClock implements WatermarkInput {
             return promise;
         }
         promisedTimeMs = promise.position().timeMs();
+        if (!isKnown && promise.completedRound() == 0 && promisedTimeMs < readerMs.getAsLong()) {
+            // An earlier run had a later promise. The unread input of the writer may have been held up to that time.
+            return promise;
+        }
         WriterTime promised = promise.time();
         // A promise may have been made before the last record was written.
         boolean isNewer = promise.frontier(round).compareTo(record.position()) >= 0;

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.time;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Combines the times of the writers of one partition. They are combined again only if one has changed, which most records
@@ -14,6 +15,7 @@ final class WriterClocks implements WatermarkInput {
     private final CombinedWatermark watermark = new CombinedWatermark();
     private final long boundMs;
     private long heldMs = HeldTimes.NOTHING;
+    private LongSupplier readerMs = () -> NONE;
     private boolean hasChanged;
     private boolean areKnown;
 
@@ -24,12 +26,16 @@ final class WriterClocks implements WatermarkInput {
 
     /** Adds a writer whose records are read into a stamp. */
     WriterClock add(Stamp record) {
-        WriterClock writer = new WriterClock(record, boundMs, () -> hasChanged = true);
+        WriterClock writer = new WriterClock(record, boundMs, () -> readerMs.getAsLong(), () -> hasChanged = true);
         writers.add(writer);
         watermark.add(writer);
         areKnown = false;
         hasChanged = true;
         return writer;
+    }
+
+    void setReaderTime(LongSupplier timeMs) {
+        readerMs = timeMs;
     }
 
     private WriterClocks updated() {

@@ -155,6 +155,14 @@ final class RandomHolds {
         Chain left = source();
         Chain right = source();
         long differenceMs = 100L << random.nextInt(5);
+        if (mayJoinTables && differenceMs < 800) {
+            left = random.nextBoolean() ? left.with(hold(left.stream(), random.nextInt())) : left;
+            right = random.nextBoolean() ? right.with(hold(right.stream(), random.nextInt())) : right;
+        }
+        return outerJoin(left, right, differenceMs);
+    }
+
+    private Chain outerJoin(Chain left, Chain right, long differenceMs) {
         describe("  outerJoin of both, " + differenceMs);
         hasHolds |= mayJoinTables;
         JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(differenceMs), grace());

@@ -172,6 +172,12 @@ public final class StreamStreamJoin implements Operator {
     }
 
     @Override
+    public boolean catchUp(long timeMs) {
+        time.advance(timeMs);
+        return waiting != null && releaseWaiting(waiting, null);
+    }
+
+    @Override
     public long nextClosingMs() {
         if (waiting == null || !plan.isLeft()) {
             return Long.MAX_VALUE;

@@ -126,6 +126,11 @@ public final class Suppress implements Operator {
     }
 
     @Override
+    public boolean catchUp(long timeMs) {
+        return onWatermark(timeMs);
+    }
+
+    @Override
     public long nextClosingMs() {
         buffer.restore();
         return buffer.count() > 0 ? buffer.first().getKey().timeMs() + waitMs : Long.MAX_VALUE;

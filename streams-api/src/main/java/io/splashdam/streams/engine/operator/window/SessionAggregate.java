@@ -210,12 +210,24 @@ public final class SessionAggregate implements Operator {
 
     @Override
     public boolean onWatermark(long watermarkMs) {
-        advance(watermarkMs);
-        boolean hasForwarded = closed != null && closed.emit(streamTimeMs - graceMs - gapMs);
+        boolean hasForwarded = closeSessions(watermarkMs);
         // The store may delete closed sessions only after their results have been forwarded.
         store.advance(streamTimeMs);
 
         return hasForwarded;
+    }
+
+    @Override
+    public boolean catchUp(long timeMs) {
+        boolean hasForwarded = closeSessions(timeMs);
+        // Only the time of the store keeps a record from extending a closed session.
+        store.advance(table.store().time().timeOf(streamTimeMs));
+        return hasForwarded;
+    }
+
+    private boolean closeSessions(long timeMs) {
+        advance(timeMs);
+        return closed != null && closed.emit(streamTimeMs - graceMs - gapMs);
     }
 
     @Override

@@ -301,12 +301,17 @@ public final class SlidingAggregate implements Operator {
 
     @Override
     public boolean onWatermark(long watermarkMs) {
-        advance(watermarkMs);
-        boolean hasForwarded = closed != null && closed.emit(streamTimeMs - graceMs);
+        boolean hasForwarded = catchUp(watermarkMs);
         // The store may delete closed windows only after their results have been forwarded.
         store.advance(streamTimeMs);
 
         return hasForwarded;
+    }
+
+    @Override
+    public boolean catchUp(long timeMs) {
+        advance(timeMs);
+        return closed != null && closed.emit(streamTimeMs - graceMs);
     }
 
     @Override

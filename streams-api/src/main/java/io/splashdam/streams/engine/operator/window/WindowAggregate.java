@@ -160,6 +160,12 @@ public final class WindowAggregate implements Operator {
     }
 
     @Override
+    public boolean catchUp(long timeMs) {
+        slots.onWatermark(timeMs);
+        return closed != null && closed.emit(slots.closedUpToMs());
+    }
+
+    @Override
     public long nextClosingMs() {
         return slots.nextClosingMs();
     }

@@ -1,0 +1,137 @@
+package io.splashdam.streams;
+
+import static io.splashdam.streams.HeldBeforeJoinIT.writeFinalWindows;
+import static io.splashdam.streams.Rig.catchUp;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.SessionWindows;
+import io.splashdam.streams.kstream.Suppressed;
+import io.splashdam.streams.kstream.TimeWindows;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When a hold ends, operators make up for the stream time that it has postponed (ADR 123). */
+class CatchUpAfterHoldIT {
+    @TempDir
+    Path temp;
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, orders", "EMBEDDED, payments", "MEMBER, orders"})
+    void windowGetsTheUnmatchedRecordsThatADelayHasKeptInAJoin(Mode mode, String delayedTopic) throws Exception {
+        try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"))) {
+            List.of("orders", "payments").forEach(topic -> rig.client.createTopic(topic, 4, Map.of()));
+            for (int i = 0; i < 200; i++) {
+                rig.lines.writeByKey("orders", "k" + i, "" + i, 5L * i);
+                if (i % 5 != 4) {
+                    rig.lines.writeByKey("payments", "k" + i, "" + i, 5L * i + 1);
+                }
+            }
+
+            KafkaStreams app = rig.start(mode, builder -> {
+                Function<String, KStream<String, String>> input = topic -> topic.equals(delayedTopic)
+                        ? builder.<String, String>stream(topic)
+                                .delayUntil((key, number) -> Instant.now().plusSeconds(number.equals("0") ? 1 : -1))
+                                .selectKey((key, number) -> key)
+                        : builder.stream(topic);
+                input.apply("orders")
+                        .leftJoin(
+                                input.apply("payments"),
+                                (order, payment) -> order,
+                                JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMillis(60)))
+                        .groupBy((key, order) -> "all")
+                        .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMillis(50), Duration.ofMillis(300)))
+                        .emitStrategy(EmitStrategy.onWindowClose())
+                        .count()
+                        .toStream((window, count) -> window.key())
+                        .mapValues(String::valueOf)
+                        .to("out");
+            });
+            catchUp(app);
+
+            assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+            assertThat(rig.lines.values("out")).hasSize(20).containsOnly("10");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void windowsCloseWhenAHoldEndsAlthoughNoRecordFollows(boolean isRestarted) throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            List.of(100, 200, 300).forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
+            Consumer<StreamsBuilder> topology = builder -> writeFinalWindows(builder.<String, String>stream("in")
+                    .delayUntil((key, order) -> Instant.now().plusMillis(order.equals("100") ? 3_000 : 500)));
+            KafkaStreams app = rig.start(Mode.EMBEDDED, topology);
+            if (isRestarted) {
+                catchUp(app);
+                // The later records leave the delay in a commit that has no new offsets.
+                Thread.sleep(1_000);
+                app.close();
+                rig.start(Mode.EMBEDDED, topology);
+            }
+
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("100", "200"));
+        }
+    }
+
+    @Test
+    void windowThatSuppressHasForwardedAfterAHoldIsClosed() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            List.of(100, 150, 300).forEach(timeMs -> rig.lines.writeByKey("in", "k", "x", timeMs));
+            KafkaStreams app = rig.start(
+                    Mode.EMBEDDED,
+                    builder -> builder.<String, String>stream("in")
+                            .delayUntil((key, order) -> Instant.now().plusMillis(300))
+                            .groupByKey()
+                            .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(100)))
+                            .reduce(String::concat)
+                            .suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
+                            .toStream((window, orders) -> window.key())
+                            .to("out"));
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("xx"));
+
+            rig.lines.writeByKey("in", "k", "late", 160);
+            catchUp(app);
+
+            assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+            assertThat(rig.lines.values("out")).containsExactly("xx", "x");
+        }
+    }
+
+    @Test
+    void sessionThatWasForwardedAfterAHoldIsNotExtended() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            List.of("100", "119").forEach(time -> rig.lines.writeByKey("in", "k", time, Long.parseLong(time)));
+            KafkaStreams app = rig.start(
+                    Mode.EMBEDDED,
+                    builder -> builder.<String, String>stream("in")
+                            .delayUntil((key, time) -> Instant.now().plusMillis(time.equals("100") ? 300 : -1_000))
+                            .groupByKey()
+                            .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofMillis(10)))
+                            .emitStrategy(EmitStrategy.onWindowClose())
+                            .reduce(String::concat)
+                            .toStream((window, times) -> window.key())
+                            .to("out"));
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("100"));
+
+            rig.lines.writeByKey("in", "k", "109", 109);
+            catchUp(app);
+
+            assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
+            assertThat(rig.lines.values("out")).containsExactly("100", "119109");
+        }
+    }
+}
