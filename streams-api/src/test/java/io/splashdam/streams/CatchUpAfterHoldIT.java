@@ -5,17 +5,22 @@ import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.Aggregator;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Windowed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -72,13 +77,17 @@ class CatchUpAfterHoldIT {
     void windowsCloseWhenAHoldEndsAlthoughNoRecordFollows(boolean isRestarted) throws Exception {
         try (Rig rig = new Rig(temp)) {
             List.of(100, 200, 300).forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
-            Consumer<StreamsBuilder> topology = builder -> writeFinalWindows(builder.<String, String>stream("in")
-                    .delayUntil((key, order) -> Instant.now().plusMillis(order.equals("100") ? 3_000 : 500)));
+            Consumer<StreamsBuilder> topology = builder -> {
+                KStream<String, String> released = builder.<String, String>stream("in")
+                        .delayUntil((key, order) -> Instant.now().plusMillis(order.equals("100") ? 3_000 : 500));
+                released.to("released");
+                writeFinalWindows(released);
+            };
+            rig.create("released");
             KafkaStreams app = rig.start(Mode.EMBEDDED, topology);
             if (isRestarted) {
-                catchUp(app);
                 // The later records leave the delay in a commit that has no new offsets.
-                Thread.sleep(1_000);
+                Rig.eventually(() -> assertThat(rig.lines.values("released")).contains("200", "300"));
                 app.close();
                 rig.start(Mode.EMBEDDED, topology);
             }
@@ -111,20 +120,31 @@ class CatchUpAfterHoldIT {
         }
     }
 
-    @Test
-    void sessionThatWasForwardedAfterAHoldIsNotExtended() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sessionThatWasForwardedAfterAHoldIsNotExtended(boolean isCogroup) throws Exception {
         try (Rig rig = new Rig(temp)) {
+            rig.create("other");
             List.of("100", "119").forEach(time -> rig.lines.writeByKey("in", "k", time, Long.parseLong(time)));
-            KafkaStreams app = rig.start(
-                    Mode.EMBEDDED,
-                    builder -> builder.<String, String>stream("in")
-                            .delayUntil((key, time) -> Instant.now().plusMillis(time.equals("100") ? 300 : -1_000))
-                            .groupByKey()
-                            .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofMillis(10)))
-                            .emitStrategy(EmitStrategy.onWindowClose())
-                            .reduce(String::concat)
-                            .toStream((window, times) -> window.key())
-                            .to("out"));
+            KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
+                KGroupedStream<String, String> delayed = builder.<String, String>stream("in")
+                        .delayUntil((key, time) -> Instant.now().plusMillis(time.equals("100") ? 300 : -1_000))
+                        .groupByKey();
+                SessionWindows windows = SessionWindows.ofInactivityGapWithNoGrace(Duration.ofMillis(10));
+                Aggregator<String, String, String> concat = (key, time, times) -> times + time;
+                KTable<Windowed<String>, String> sessions = isCogroup
+                        ? delayed.cogroup(concat)
+                                .cogroup(builder.<String, String>stream("other").groupByKey(), concat)
+                                .windowedBy(windows)
+                                .aggregate(() -> "", (key, first, second) -> first + second)
+                                .suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
+                        : delayed.windowedBy(windows)
+                                .emitStrategy(EmitStrategy.onWindowClose())
+                                .reduce(String::concat);
+                sessions.toStream((window, times) -> window.key())
+                        .filter((key, times) -> times != null)
+                        .to("out");
+            });
             Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("100"));
 
             rig.lines.writeByKey("in", "k", "109", 109);
@@ -132,6 +152,33 @@ class CatchUpAfterHoldIT {
 
             assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
             assertThat(rig.lines.values("out")).containsExactly("100", "119109");
+        }
+    }
+
+    @Test
+    void taskCommitsItsHoldsWhileAWriterReplaysOlderInput() throws Exception {
+        try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"))) {
+            rig.create("refunds", "customers");
+            Consumer<StreamsBuilder> topology = builder -> writeFinalWindows(builder.<String, String>stream("refunds")
+                    .peek((key, refund) -> LockSupport.parkNanos(10_000_000))
+                    .filter((key, refund) -> false)
+                    .repartition()
+                    .merge(builder.<String, String>stream("customers").filter((key, customer) -> false))
+                    .merge(builder.stream("in"))
+                    .delayUntil((key, order) -> Instant.now().plusMillis(order.equals("1300") ? -1_000 : 1_500))
+                    .repartition());
+            rig.lines.writeByKey("customers", "k", "x", 1_000_000);
+            KafkaStreams first = rig.start(Mode.MEMBER, topology, "exchange", "packed");
+            catchUp(first);
+            first.close();
+            for (int i = 0; i < 200; i++) {
+                rig.lines.writeByKey("refunds", "k", "x", 1_000 + 100L * i);
+            }
+            List.of(1_000, 1_300, 1_310).forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
+
+            rig.start(Mode.MEMBER, topology, "exchange", "packed");
+
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("1000", "1300"));
         }
     }
 }

@@ -32,7 +32,8 @@ public interface Operator {
 
     /**
      * Advances to a stream time that held records have postponed (ADR 123), and returns true if that has forwarded
-     * records. Unlike a watermark, it must not expire entries that other users of a store still need.
+     * records. Unlike a watermark, it must not expire entries that other users of a store still need. It is called twice
+     * with each time, because the time of a shared store waits for the holds of later nodes.
      */
     default boolean catchUp(long timeMs) {
         return false;

@@ -323,7 +323,7 @@ public final class TaskBuilder {
         if (environment.order().isBackfill() && closesByTime(node)) {
             taskProgress.clock().of(node.name()).stop(taskProgress.operatorTimes());
         }
-        if (order.catchesUp(part.id(), node.name())) {
+        if (order.catchesUp(part.id(), node)) {
             String name = topology.storedName(node.stores().get(0));
             taskProgress.clock().of(node.name()).keepPostponed(taskProgress.operatorTimes(), name);
         }

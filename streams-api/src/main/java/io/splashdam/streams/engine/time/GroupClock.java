@@ -214,9 +214,12 @@ public final class GroupClock {
         return changed;
     }
 
-    /** A task keeps its committed times until it knows its writers. Later tasks would otherwise stop their time. */
+    /**
+     * A task keeps its committed times until it knows its writers, because later tasks would otherwise stop their time. The
+     * first record of this run makes these times invalid, because it may be held.
+     */
     private Map<Long, WriterTime> times() {
-        if (inputs.stream().anyMatch(input -> !input.knowsWriters())) {
+        if (logicalTimeMs == Long.MIN_VALUE && inputs.stream().anyMatch(input -> !input.knowsWriters())) {
             return inputs.get(0).outputTimes();
         }
         Map<Long, WriterTime> times = new HashMap<>();

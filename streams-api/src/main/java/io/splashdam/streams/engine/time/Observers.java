@@ -70,16 +70,6 @@ final class Observers {
         return beforeJoinsByTime.contains(new Node(part, node)) && releasesByEventTime(new Node(part, node));
     }
 
-    /** Returns true if a node has windows or a buffer that event time closes. */
-    boolean closesByTime(Part part, String name) {
-        Node node = new Node(part, name);
-        ProcessorTopology topology = part.application().topology();
-        return releasesByEventTime(node)
-                || stores(node)
-                        .anyMatch(store ->
-                                !topology.storeSerdes(store.name()).windows().isEmpty());
-    }
-
     /** Returns true for a join with another stream or with a versioned table. Both delete old partners as time advances. */
     private boolean joinsByTime(Node node) {
         if (nodes.get(node) instanceof ProcessorNode join && join.operator().joinsWithTable()) {

@@ -261,10 +261,10 @@ public final class OrderPlan {
     }
 
     /** Returns true if a node advances to its postponed stream time as soon as the holds before it end (ADR 123). */
-    public boolean catchesUp(int subTopology, String node) {
+    public boolean catchesUp(int subTopology, TopologyNode node) {
         return isTimed(subTopology)
                 && watermarkBoundMs(subTopology) < 0
-                && observers.closesByTime(part(subTopology), node);
+                && new Upstream(part(subTopology).application().topology()).hasWindows(node);
     }
 
     /** Requires a sub-topology that {@link #isTimed}. */

@@ -5,12 +5,14 @@ import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -39,6 +41,7 @@ public final class TaskClock {
     private final Map<String, List<EventClock>> usersOfStores = new HashMap<>();
 
     private final List<Step> upstreamFirst = new ArrayList<>();
+    private final Queue<EventClock> caughtUp = new ArrayDeque<>();
     private final CombinedWatermark inputs = new CombinedWatermark();
     private final Sequencer sequencer;
     private final boolean usesWatermarks;
@@ -128,7 +131,7 @@ public final class TaskClock {
         for (EventClock clock : ordered) {
             ProcessorNode node = nodes.get(clock.node) instanceof ProcessorNode processor ? processor : null;
             boolean isAwaited = node != null && (usesWatermarks || plan.holdsStreamTime(plan.part(part.id()), node));
-            boolean catchesUp = plan.catchesUp(part.id(), clock.node);
+            boolean catchesUp = node != null && plan.catchesUp(part.id(), node);
             boolean isObserved =
                     part.childrenOf(clock.node).stream().anyMatch(child -> plan.needsOrder(part, child.name()));
             boolean hasTime =
@@ -289,6 +292,11 @@ public final class TaskClock {
             leastMs = step.hasTime ? Math.min(leastMs, step.clock.timeMs) : leastMs;
         }
         earliestMs = leastMs;
+        // The time of a shared store can follow only now, when all its users have their new holds.
+        while (!caughtUp.isEmpty()) {
+            EventClock clock = caughtUp.remove();
+            hasForwarded |= receiver.onWatermark(clock.node, clock.timeMs);
+        }
         return hasForwarded;
     }
 
@@ -314,6 +322,9 @@ public final class TaskClock {
             clock.timeMs = timeMs;
             sequencer.beginAdvance(step.stage.number);
             hasForwarded = receiver.onWatermark(clock.node, timeMs);
+            if (step.catchesUp) {
+                caughtUp.add(clock);
+            }
         }
         if (step.own != null) {
             long ownMs = step.isAwaited ? clock.ownHold.getAsLong() : HeldTimes.NOTHING;
