@@ -44,7 +44,8 @@ class ReplicaPlacementIT extends ClusterFixture {
     @Test
     void writesRequireMinInsyncReplicas() throws Exception {
         startThreeNodes();
-        cluster.create(new NewTopic("strict", 1, (short) 3).configs(Map.of("min.insync.replicas", "3")));
+        // A follower is killed. A new leader might not know the high watermark, and would refuse ListOffsets (KIP-207).
+        cluster.create(new NewTopic("strict", Map.of(0, List.of(1, 2, 3))).configs(Map.of("min.insync.replicas", "3")));
         write("strict", 1, Map.of());
         cluster.node(3).kill().join();
         cluster.awaitSettled();
