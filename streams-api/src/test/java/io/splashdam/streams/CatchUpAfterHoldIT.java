@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Aggregator;
 import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -23,6 +25,8 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,16 +160,86 @@ class CatchUpAfterHoldIT {
     }
 
     @Test
+    void laggingInputOfACogroupDoesNotReplaceASessionThatIsKeptForAJoin() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("joined");
+            List.of("100", "1000000").forEach(time -> rig.lines.writeByKey("in", "k", time, Long.parseLong(time)));
+            rig.lines.writeByKey("in", "k", "late", 100);
+
+            rig.start(Mode.EMBEDDED, builder -> {
+                KStream<String, String> in = builder.stream("in");
+                Grouped<String, String> strings = Grouped.with(Serdes.String(), Serdes.String());
+                Aggregator<String, String, String> concat = (key, time, times) -> times + time;
+                joinFirstUpdateLater(in.filter((key, time) -> !time.equals("late"))
+                        .groupByKey(strings)
+                        .cogroup(concat)
+                        .cogroup(in.filter((key, time) -> time.equals("late")).groupByKey(strings), concat)
+                        .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofMillis(10)))
+                        .aggregate(
+                                () -> "",
+                                (key, first, second) -> first + second,
+                                Materialized.with(Serdes.String(), Serdes.String())));
+            });
+
+            Rig.eventually(() -> assertThat(rig.lines.values("joined")).containsExactly("100 100"));
+            assertThat(rig.lines.values("out")).containsExactly("100", "1000000");
+        }
+    }
+
+    @Test
+    void closedSessionIsNotExtendedWhileItsStoreKeepsItForAJoin() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("joined");
+            List.of("100", "119", "109").forEach(time -> rig.lines.writeByKey("in", "k", time, Long.parseLong(time)));
+
+            rig.start(
+                    Mode.EMBEDDED,
+                    builder -> joinFirstUpdateLater(builder.<String, String>stream("in")
+                            .groupByKey(Grouped.with(Serdes.String(), Serdes.String()))
+                            .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofMillis(10)))
+                            .reduce(String::concat)));
+
+            Rig.eventually(() -> assertThat(rig.lines.values("joined")).containsExactly("100 100"));
+            assertThat(rig.lines.values("out")).containsExactly("100", "119", "119109");
+        }
+    }
+
+    private static void joinFirstUpdateLater(KTable<Windowed<String>, String> sessions) {
+        KStream<Windowed<String>, String> updates = sessions.toStream().filter((window, times) -> times != null);
+        updates.selectKey((window, times) -> window.key()).to("out");
+        updates.filter((window, times) -> times.equals("100"))
+                .delayUntil((window, times) -> Instant.now().plusMillis(1_000))
+                .leftJoin(sessions, (earlier, present) -> earlier + " " + present)
+                .selectKey((window, times) -> window.key())
+                .to("joined");
+    }
+
+    @Test
     void taskCommitsItsHoldsWhileAWriterReplaysOlderInput() throws Exception {
+        assertWindowsAfterRestart(
+                List.of(1_000, 1_300, 1_310),
+                orders -> orders.delayUntil(
+                        (key, order) -> Instant.now().plusMillis(order.equals("1300") ? -1_000 : 1_500)));
+    }
+
+    @Test
+    void timeAdvancesWhileAWriterReplaysOlderInput() throws Exception {
+        assertWindowsAfterRestart(
+                List.of(1_000, 1_300, 1_005, 1_310),
+                orders -> orders.delayUntil((key, order) -> Instant.now().minusSeconds(1)));
+    }
+
+    private void assertWindowsAfterRestart(List<Integer> timestamps, UnaryOperator<KStream<String, String>> delay)
+            throws Exception {
         try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"))) {
             rig.create("refunds", "customers");
-            Consumer<StreamsBuilder> topology = builder -> writeFinalWindows(builder.<String, String>stream("refunds")
-                    .peek((key, refund) -> LockSupport.parkNanos(10_000_000))
-                    .filter((key, refund) -> false)
-                    .repartition()
-                    .merge(builder.<String, String>stream("customers").filter((key, customer) -> false))
-                    .merge(builder.stream("in"))
-                    .delayUntil((key, order) -> Instant.now().plusMillis(order.equals("1300") ? -1_000 : 1_500))
+            Consumer<StreamsBuilder> topology = builder -> writeFinalWindows(delay.apply(builder.<String, String>stream(
+                                    "refunds")
+                            .peek((key, refund) -> LockSupport.parkNanos(10_000_000))
+                            .filter((key, refund) -> false)
+                            .repartition()
+                            .merge(builder.<String, String>stream("customers").filter((key, customer) -> false))
+                            .merge(builder.stream("in")))
                     .repartition());
             rig.lines.writeByKey("customers", "k", "x", 1_000_000);
             KafkaStreams first = rig.start(Mode.MEMBER, topology, "exchange", "packed");
@@ -174,7 +248,7 @@ class CatchUpAfterHoldIT {
             for (int i = 0; i < 200; i++) {
                 rig.lines.writeByKey("refunds", "k", "x", 1_000 + 100L * i);
             }
-            List.of(1_000, 1_300, 1_310).forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
+            timestamps.forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
 
             rig.start(Mode.MEMBER, topology, "exchange", "packed");
 

@@ -306,6 +306,15 @@ final class StoreSegments {
         keptTimesMs.add(timeMs);
     }
 
+    /** Returns the greatest of the kept times, or -1. It is called for each record. */
+    long latestKeptMs() {
+        long latestMs = UNKNOWN_MS;
+        for (int i = 0; i < keptTimesMs.size(); i++) {
+            latestMs = Math.max(latestMs, keptTimesMs.get(i).getAsLong());
+        }
+        return latestMs;
+    }
+
     /**
      * Returns a time before which no entry can be read again. An expired entry whose segment remains does not count,
      * because it returns if a restart sets the time back, unless the operators keep their times.

@@ -41,6 +41,14 @@ public final class StoreTime {
         storeSegments.addKeptTime(timeMs);
     }
 
+    /**
+     * Returns the earliest time that has expired for none of the operators with a {@linkplain #addKeptTime kept time}.
+     * A {@linkplain #setClock clock} may keep older entries. Without a clock it returns 0, because the store's own time applies.
+     */
+    public long firstWritableMs() {
+        return hasClock() ? storeSegments.latestKeptMs() - store.spec().shape().retentionMs() : 0;
+    }
+
     /** Returns the end of the first segment with entries that ends after a time, or -1 if no other segment follows it. */
     public long endOfOlderSegmentMs(long timeMs) {
         long segmentMs = store.spec().shape().segmentMs();
@@ -75,8 +83,12 @@ public final class StoreTime {
         return storeSegments.streamTimeMs();
     }
 
-    /** Returns true if a window or session store has deleted the entries of this time, and no longer accepts any. */
+    /**
+     * Returns true if a window or session store has deleted the entries of this time, or keeps them only for its readers.
+     * Operators must not write such entries.
+     */
     public boolean hasDeleted(long timeMs) {
-        return storeSegments.isDeleted(timeMs);
+        long segmentMs = store.spec().shape().segmentMs();
+        return storeSegments.isDeleted(timeMs) || timeMs / segmentMs < firstWritableMs() / segmentMs;
     }
 }

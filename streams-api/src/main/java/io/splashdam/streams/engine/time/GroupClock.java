@@ -204,7 +204,7 @@ public final class GroupClock {
                 .collect(Collectors.toSet());
         List<TopicPartition> changed = new ArrayList<>();
         for (PartitionClock input : inputs) {
-            if (input.setOutputTimes(times)
+            if (input.onCommit(times)
                     || advanced.contains(
                             new TaskId(input.subTopology(), input.partition().partition()))) {
                 changed.add(input.partition());

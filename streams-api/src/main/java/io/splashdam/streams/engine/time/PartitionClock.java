@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Pure. Owned by the stream thread.
  */
 public final class PartitionClock {
+    /** The entry in the metadata for the oldest timestamp that the writers hold. It is absent if they hold nothing. */
+    private static final String HELD = CommitMetadata.OF_INPUT + "held";
+
     // The entries of the ExtractedHold in the metadata.
     private static final String WRITTEN = CommitMetadata.OF_INPUT + "written";
     private static final String SAFE = CommitMetadata.OF_INPUT + "safe";
@@ -32,6 +35,7 @@ public final class PartitionClock {
     private final @Nullable PartitionWatermark watermark;
 
     private long partitionTimeMs = NONE;
+    private long committedHeldMs = HeldTimes.NOTHING;
 
     /** The times of the task's outputs that the offset is committed with; see {@link GroupClock}. */
     private Map<Long, WriterTime> outputTimes = Map.of();
@@ -96,6 +100,8 @@ public final class PartitionClock {
         if (watermark != null) {
             watermark.onRead(partitionTimeMs, wallClock.nowMs());
         }
+        committedHeldMs = metadata.emittedMs().getOrDefault(HELD, HeldTimes.NOTHING);
+        writers.resume(committedHeldMs);
         extractedHold.resume(
                 metadata.emittedMs().getOrDefault(WRITTEN, NONE),
                 metadata.emittedMs().getOrDefault(SAFE, NONE));
@@ -103,9 +109,10 @@ public final class PartitionClock {
 
     /** Adds what {@link #resume} needs besides {@link #partitionTimeMs} and {@link #outputTimes}. */
     public CommitMetadata addEntries(CommitMetadata metadata) {
+        CommitMetadata all = committedHeldMs == HeldTimes.NOTHING ? metadata : metadata.with(HELD, committedHeldMs);
         return hasWriters() && order.extractsTimestamps()
-                ? metadata.with(WRITTEN, extractedHold.writtenMs()).with(SAFE, extractedHold.safeMs())
-                : metadata;
+                ? all.with(WRITTEN, extractedHold.writtenMs()).with(SAFE, extractedHold.safeMs())
+                : all;
     }
 
     /** Called for the next record of a writer, which may have to wait. That of the only writer advances the watermark already. */
@@ -149,14 +156,16 @@ public final class PartitionClock {
         return outputTimes;
     }
 
-    /** Returns false if these are the present times. */
-    boolean setOutputTimes(Map<Long, WriterTime> times) {
-        boolean hasChanged = !outputTimes.equals(times);
+    /** Notes the times of the outputs and the hold of the writers for a commit. Returns true if they have changed. */
+    boolean onCommit(Map<Long, WriterTime> times) {
+        long heldMs = writers.heldToCommitMs();
+        boolean hasChanged = !outputTimes.equals(times) || heldMs != committedHeldMs;
         outputTimes = times;
+        committedHeldMs = heldMs;
         return hasChanged;
     }
 
-    /** Sets the time that the reader has reached in all its inputs. After a restart, an earlier promise says nothing about holds. */
+    /** Sets the greatest timestamp that the reader has processed in all its inputs, also in earlier runs. */
     void setReaderTime(LongSupplier timeMs) {
         writers.setReaderTime(timeMs);
     }

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.time;
 
-import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 /**
  * What a reader knows about one writer of its partition: from the writer's next record, or else from the last one and from
@@ -12,7 +12,7 @@ public final class WriterClock implements WatermarkInput {
     private final Frontier promises = new Frontier();
     private final Stamp record;
     private final long boundMs;
-    private final LongSupplier readerMs;
+    private final LongUnaryOperator earlierHold;
     private final Runnable onChange;
 
     /** The round of the last record that has been read. */
@@ -23,12 +23,15 @@ public final class WriterClock implements WatermarkInput {
     private boolean isIdle;
     private boolean isKnown;
 
+    /** Is true until a record or a promise is at least as new as what an earlier run knew about the writer. */
+    private boolean isBehindEarlierRun = true;
+
     /** After a restart, the writer may hold anything until its first record or promise has arrived. */
     private long heldMs = NONE;
 
-    /** @param readerMs returns the greatest timestamp that the reader has processed, also in earlier runs */
-    WriterClock(Stamp record, long boundMs, LongSupplier readerMs, Runnable onChange) {
-        this.readerMs = readerMs;
+    /** @param earlierHold see {@link WriterClocks#earlierHoldMs} */
+    WriterClock(Stamp record, long boundMs, LongUnaryOperator earlierHold, Runnable onChange) {
+        this.earlierHold = earlierHold;
         this.record = record;
         this.boundMs = boundMs;
         this.onChange = onChange;
@@ -42,6 +45,7 @@ public final class WriterClock implements WatermarkInput {
     /** Called when a record has been read into the stamp. */
     public void onRecord(long ofRound) {
         round = ofRound;
+        isBehindEarlierRun = false;
         // While a record waits, the watermark of its task stays behind its logical time anyway.
         boolean isImplied = record.watermarkMs() >= record.position().timeMs() - boundMs;
         set(isImplied ? Long.MAX_VALUE : record.watermarkMs(), false, record.heldMs());
@@ -54,17 +58,18 @@ public final class WriterClock implements WatermarkInput {
             return promise;
         }
         promisedTimeMs = promise.position().timeMs();
-        if (!isKnown && promise.completedRound() == 0 && promisedTimeMs < readerMs.getAsLong()) {
-            // An earlier run had a later promise. The unread input of the writer may have been held up to that time.
-            return promise;
-        }
+        long earlierMs = isBehindEarlierRun && promise.completedRound() == 0
+                ? earlierHold.applyAsLong(promisedTimeMs)
+                : HeldTimes.NOTHING;
+        isBehindEarlierRun = earlierMs != HeldTimes.NOTHING;
         WriterTime promised = promise.time();
         // A promise may have been made before the last record was written.
         boolean isNewer = promise.frontier(round).compareTo(record.position()) >= 0;
+        long promisedHeldMs = isNewer ? promised.heldMs() : Math.min(promised.heldMs(), record.heldMs());
         set(
                 Math.max(record.watermarkMs(), promised.watermarkMs()),
                 isNewer && promised.isIdle(),
-                isNewer ? promised.heldMs() : Math.min(promised.heldMs(), record.heldMs()));
+                Math.min(promisedHeldMs, earlierMs));
         return promise;
     }
 

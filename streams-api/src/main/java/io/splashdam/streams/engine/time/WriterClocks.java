@@ -15,6 +15,7 @@ final class WriterClocks implements WatermarkInput {
     private final CombinedWatermark watermark = new CombinedWatermark();
     private final long boundMs;
     private long heldMs = HeldTimes.NOTHING;
+    private long resumedHeldMs = HeldTimes.NOTHING;
     private LongSupplier readerMs = () -> NONE;
     private boolean hasChanged;
     private boolean areKnown;
@@ -26,7 +27,7 @@ final class WriterClocks implements WatermarkInput {
 
     /** Adds a writer whose records are read into a stamp. */
     WriterClock add(Stamp record) {
-        WriterClock writer = new WriterClock(record, boundMs, () -> readerMs.getAsLong(), () -> hasChanged = true);
+        WriterClock writer = new WriterClock(record, boundMs, this::earlierHoldMs, () -> hasChanged = true);
         writers.add(writer);
         watermark.add(writer);
         areKnown = false;
@@ -36,6 +37,26 @@ final class WriterClocks implements WatermarkInput {
 
     void setReaderTime(LongSupplier timeMs) {
         readerMs = timeMs;
+    }
+
+    /** Continues from the {@link #heldToCommitMs} of an earlier run. */
+    void resume(long committedHeldMs) {
+        resumedHeldMs = committedHeldMs;
+    }
+
+    /**
+     * Returns the hold of the earlier run if a promise up to this logical time is older than the promise of that run. A
+     * writer promises only what it has processed, and its unread input may contain records that were held.
+     */
+    long earlierHoldMs(long promisedTimeMs) {
+        return promisedTimeMs < readerMs.getAsLong() ? resumedHeldMs : HeldTimes.NOTHING;
+    }
+
+    /** Like {@link #heldMs}, but a writer that is not known yet has the hold of the earlier run. */
+    long heldToCommitMs() {
+        return writers.stream()
+                .mapToLong(writer -> writer.isKnown() ? writer.heldMs() : resumedHeldMs)
+                .reduce(HeldTimes.NOTHING, Math::min);
     }
 
     private WriterClocks updated() {

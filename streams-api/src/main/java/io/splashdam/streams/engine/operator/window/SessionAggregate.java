@@ -175,7 +175,9 @@ public final class SessionAggregate implements Operator {
     private void find(byte[] key, long timestampMs) {
         found.clear();
         slots.clear();
-        store.find(key, timestampMs - gapMs, timestampMs + gapMs, slots);
+        // A hold makes the store keep expired sessions for its readers. No record may extend these sessions.
+        long earliestEndMs = Math.max(timestampMs - gapMs, table.store().time().firstWritableMs());
+        store.find(key, earliestEndMs, timestampMs + gapMs, slots);
         table.store().load();
         for (int i = 0; i < slots.count(); i++) {
             int slot = slots.slot(i);
@@ -220,7 +222,7 @@ public final class SessionAggregate implements Operator {
     @Override
     public boolean catchUp(long timeMs) {
         boolean hasForwarded = closeSessions(timeMs);
-        // Only the time of the store keeps a record from extending a closed session.
+        // The readers of the store must not find expired sessions after the hold has ended.
         store.advance(table.store().time().timeOf(streamTimeMs));
         return hasForwarded;
     }
