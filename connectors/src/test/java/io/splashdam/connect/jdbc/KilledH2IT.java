@@ -24,9 +24,11 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -86,6 +88,28 @@ class KilledH2IT {
             child.destroyForcibly();
         }
         assertTimeoutPreemptively(Duration.ofMinutes(1), () -> expectWholeTransactions(url), "a row is locked");
+    }
+
+    @Test
+    void noThreadSavesTheFileWithoutTheLock() throws Exception {
+        Database database = Database.at(url, "", "");
+        Set<Thread> earlier = savingThreads();
+        try (Connection connection = database.connect();
+                Statement sql = connection.createStatement()) {
+            sql.execute("INSERT INTO a VALUES (1)");
+            connection.commit();
+            await().until(() -> !earlier.containsAll(savingThreads()));
+
+            H2StoreLock.of(database, connection);
+
+            await().until(() -> earlier.containsAll(savingThreads()));
+        }
+    }
+
+    private static Set<Thread> savingThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("H2-save"))
+                .collect(Collectors.toSet());
     }
 
     @Test
