@@ -24,6 +24,8 @@ final class StoreSegments {
     private static final byte MARK = 0;
     private static final byte WATERMARK = 1;
 
+    final NeededSegments needed;
+
     private final RawStore store;
     private final StoreShape shape;
 
@@ -55,6 +57,7 @@ final class StoreSegments {
     StoreSegments(RawStore store) {
         this.store = store;
         this.shape = store.spec().shape();
+        this.needed = new NeededSegments(shape.segmentMs(), shape.retentionMs());
         this.maxIndexBytes = store.maxUncommittedBytes();
     }
 
@@ -183,8 +186,13 @@ final class StoreSegments {
     private void deleteBefore(long segment) {
         if (segment > firstKept) {
             firstKept = segment;
-            store.writeBack().deleteBelow(prefix(segment));
+            store.writeBack().deleteBelow(segment);
         }
+    }
+
+    /** Returns the segments before a limit that may contain entries and are {@linkplain NeededSegments needed}, in ascending order. */
+    List<Long> neededBefore(long limit) {
+        return used.headSet(limit).stream().filter(needed.now()::test).toList();
     }
 
     /**
@@ -192,7 +200,9 @@ final class StoreSegments {
      * closed can still read them, even if one record has advanced the time several times.
      */
     void onWritten() {
-        used.headSet(firstKept).clear();
+        if (before(firstKept) >= 0) {
+            used.headSet(firstKept).retainAll(neededBefore(firstKept));
+        }
     }
 
     /**
@@ -272,7 +282,7 @@ final class StoreSegments {
         }
     }
 
-    private static byte[] prefix(long segment) {
+    static byte[] prefix(long segment) {
         return ByteBuffer.allocate(Long.BYTES).putLong(segment).array();
     }
 

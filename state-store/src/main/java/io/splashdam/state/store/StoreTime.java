@@ -57,6 +57,22 @@ public final class StoreTime {
         return segment < last ? (segment + 1) * segmentMs : -1;
     }
 
+    /**
+     * Keeps the windows or sessions that records with timestamps in a range may look up, even if they have expired.
+     * {@link RawStore#slot} finds such entries. Both bounds are inclusive, and are read before entries are deleted. A first
+     * time of {@link Long#MAX_VALUE} means that there are no such records.
+     */
+    public void keepForJoin(LongSupplier firstMs, LongSupplier lastMs) {
+        storeSegments.needed.add(firstMs, lastMs);
+    }
+
+    /** Returns the last time of the last segment with entries, or -1 if there is none. */
+    public long endOfLastSegmentMs() {
+        long segmentMs = store.spec().shape().segmentMs();
+        long startMs = storeSegments.last() * segmentMs;
+        return startMs < 0 ? -1 : startMs + Math.min(segmentMs - 1, Long.MAX_VALUE - startMs);
+    }
+
     /** Returns true if {@link #setClock} has been called. */
     public boolean hasClock() {
         return clock != null;

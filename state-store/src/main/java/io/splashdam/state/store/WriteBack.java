@@ -6,8 +6,11 @@ import io.splashdam.state.VersionChanges;
 import io.splashdam.state.cache.CacheLimit;
 import io.splashdam.state.cache.KeyOrder;
 import io.splashdam.state.cache.StoreCache;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * the task's thread. {@link StateStores} calls it for each commit.
  */
 final class WriteBack {
-    private static final byte[] NO_BYTES = {};
-
     private final RawStore store;
     private final int index;
     private final StoreCache cache;
@@ -27,7 +28,9 @@ final class WriteBack {
     private final StoreSegments storeSegments;
     private final @Nullable VersionChanges versionChanges;
     private final @Nullable ExternalStore external;
-    private volatile byte @Nullable [] deletedBelow;
+
+    /** The segment before which the next write deletes entries, or 0. */
+    private volatile long deletedBelow;
 
     WriteBack(
             RawStore store,
@@ -53,11 +56,11 @@ final class WriteBack {
     }
 
     /**
-     * Deletes all entries with smaller keys with the next write. They are deleted in the backend only, without
-     * changelog records.
+     * Deletes the earlier segments with the next write, except for those that are {@linkplain NeededSegments needed}. They
+     * are deleted in the backend only, without changelog records.
      */
-    void deleteBelow(byte[] key) {
-        deletedBelow = key;
+    void deleteBelow(long segment) {
+        deletedBelow = segment;
     }
 
     /** Returns true if a commit alone does not make room. */
@@ -84,10 +87,12 @@ final class WriteBack {
     private boolean dropObsolete() {
         store.load();
         long firstReadMs = storeSegments.firstReadableMs();
+        LongPredicate isJoined = storeSegments.needed.now();
+        long segmentMs = store.spec().shape().segmentMs();
         IntPredicate isNeeded = slot -> {
             long timeMs = lookup.timeMs(slot);
             // A change must replace what the backend has, even if it is a deletion or has expired.
-            return (cache.valueLength(slot) >= 0 && timeMs >= firstReadMs)
+            return (cache.valueLength(slot) >= 0 && (timeMs >= firstReadMs || isJoined.test(timeMs / segmentMs)))
                     || (cache.isUnwritten(slot) && written.mayContain(timeMs));
         };
         synchronized (cache) {
@@ -119,18 +124,28 @@ final class WriteBack {
             throw new IllegalStateException("Expected store " + store.name()
                     + " to have no uncommitted changes, but found " + cache.dirtyCount());
         }
-        byte[] below = deletedBelow;
-        // The range deletion removes the entries below its bound.
+        long below = deletedBelow;
+        List<Long> spared = below == 0 ? List.of() : storeSegments.neededBefore(below);
+        // The range deletions remove the entries that are left out here.
         long[] slots = KeyOrder.ofUnwritten(
                 cache,
-                slot -> (below == null || !isBelow(below, slot))
+                slot -> (below == 0 || !isDeleted(slot, below, spared))
                         && (cache.valueLength(slot) >= 0 || written.mayContain(lookup.timeMs(slot))));
         for (long sorted : slots) {
             written.onWrite(lookup.timeMs((int) sorted));
             cache.addTo(write, index, (int) sorted);
         }
-        if (below != null) {
-            write.deleteRange(index, NO_BYTES, below);
+        long from = 0;
+        for (long segment : spared) {
+            deleteSegments(write, from, segment);
+            from = segment + 1;
+        }
+        deleteSegments(write, from, below);
+    }
+
+    private void deleteSegments(StateWrite write, long from, long to) {
+        if (from < to) {
+            write.deleteRange(index, StoreSegments.prefix(from), StoreSegments.prefix(to));
         }
     }
 
@@ -150,9 +165,10 @@ final class WriteBack {
         }
     }
 
-    private boolean isBelow(byte[] bound, int slot) {
-        int at = cache.keyAt(slot);
-        return Arrays.compareUnsigned(cache.arena(), at, at + cache.keyLength(slot), bound, 0, bound.length) < 0;
+    private boolean isDeleted(int slot, long below, List<Long> spared) {
+        long segment = ByteBuffer.wrap(cache.arena()).getLong(cache.keyAt(slot));
+        // The times that are stored beside the entries have a negative segment.
+        return segment >= 0 && segment < below && Collections.binarySearch(spared, segment) < 0;
     }
 
     /** Called when the changelog contains all changes. */
@@ -176,7 +192,7 @@ final class WriteBack {
             cache.clearUnwritten();
             store.reader().clearSorted();
         }
-        deletedBelow = null;
+        deletedBelow = 0;
         storeSegments.onWritten();
         limit.onWritten();
         if (needsWrite()) {
@@ -199,7 +215,7 @@ final class WriteBack {
         cache.clear();
         clearVersionChanges();
         store.reader().clearSorted();
-        deletedBelow = null;
+        deletedBelow = 0;
         storeSegments.reset();
         Expiry expiry = store.expiry();
         if (expiry != null) {

@@ -3,10 +3,12 @@ package io.splashdam.state.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.state.StateBackend;
+import io.splashdam.state.StateCursor;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.memory.MemoryBackend;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,37 @@ class ExpiredSegmentsTest {
             }
         }
         return starts;
+    }
+
+    @Test
+    void onlyTheSegmentsThatAJoinNeedsAreKept() {
+        StoreSpec spec = new StoreSpec("windows", ValueLayout.PLAIN, true, StoreShape.window(500, false));
+        StateBackend backend = new MemoryBackend(1);
+        StateStores stores = new StateStores(List.of(spec), backend, CACHE_BYTES);
+        long[] pendingMs = {2 * MINUTE_MS + 1_000};
+        stores.store("windows").time().keepForJoin(() -> pendingMs[0], () -> pendingMs[0]);
+
+        for (int minute = 0; minute < 10; minute++) {
+            windows(stores).put(KEY, minute * MINUTE_MS + 1_000, VALUE);
+            commit(stores);
+        }
+        assertThat(segments(backend)).containsExactly(2L, 9L);
+        assertThat(starts(stores)).containsExactly(9 * MINUTE_MS + 1_000);
+
+        pendingMs[0] = Long.MAX_VALUE;
+        windows(stores).put(KEY, 10 * MINUTE_MS + 1_000, VALUE);
+        commit(stores);
+        assertThat(segments(backend)).containsExactly(10L);
+    }
+
+    private static List<Long> segments(StateBackend backend) {
+        List<Long> segments = new ArrayList<>();
+        try (StateCursor cursor = backend.range(0, null, null)) {
+            while (cursor.next()) {
+                segments.add(ByteBuffer.wrap(cursor.key()).getLong());
+            }
+        }
+        return segments;
     }
 
     @Test

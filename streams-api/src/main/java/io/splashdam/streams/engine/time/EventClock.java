@@ -27,6 +27,9 @@ public final class EventClock {
 
     LongSupplier ownHold = () -> HeldTimes.NOTHING;
 
+    private LongSupplier firstPendingMs = () -> ownHold.getAsLong();
+    private LongSupplier lastPendingMs = () -> Long.MAX_VALUE;
+
     private BooleanSupplier isHolding = () -> ownHold.getAsLong() != HeldTimes.NOTHING;
 
     /** The oldest timestamp that is held before the node. */
@@ -121,6 +124,24 @@ public final class EventClock {
     public void declareHeld(LongSupplier oldestMs, BooleanSupplier hasRecords) {
         ownHold = oldestMs;
         isHolding = hasRecords;
+    }
+
+    /**
+     * Declares the times of the windows for which the node may still forward records. Later joins keep the partners of
+     * these windows (ADR 124). Without this call, they are all times from the oldest held record on.
+     */
+    public void declarePending(LongSupplier firstMs, LongSupplier lastMs) {
+        firstPendingMs = firstMs;
+        lastPendingMs = lastMs;
+    }
+
+    /** Returns the first {@linkplain #declarePending pending} time, or {@link HeldTimes#NOTHING}. */
+    public long firstPendingMs() {
+        return firstPendingMs.getAsLong();
+    }
+
+    public long lastPendingMs() {
+        return lastPendingMs.getAsLong();
     }
 
     /** Returns true if the node holds records now. */

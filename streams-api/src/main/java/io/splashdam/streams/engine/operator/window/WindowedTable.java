@@ -100,6 +100,10 @@ final class WindowedTable {
             store.time().keepRestored();
         }
         StoreShape shape = store.spec().shape();
+        context.clock()
+                .declarePending(
+                        () -> store.time().streamTimeMs() - shape.retentionMs(),
+                        () -> Math.max(store.time().streamTimeMs(), store.time().endOfLastSegmentMs()));
         this.keyFrontBytes = shape.prefixBytes();
         this.keyBackBytes = shape.kind() == StoreShape.Kind.WINDOW ? Integer.BYTES : 0;
         this.valueFrontBytes = store.spec().layout().prefixBytes();
