@@ -12,7 +12,7 @@ import java.util.Locale;
 public record DroppedRecords(String operator, String label, Cause cause, long count, String firstExample) {
     /** The reasons for which a record does not reach the results. */
     public enum Cause {
-        /** All windows of the record were closed, or it was older than the history of a versioned store. */
+        /** All windows of the record were closed, or it was older than the history or the retention of a store. */
         LATE("arrived too late", "Use a longer grace period, or save such records with withLateRecords"),
 
         /** The record was in time for its own partition, but a partition that is ahead had closed its windows. */

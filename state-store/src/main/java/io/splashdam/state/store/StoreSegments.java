@@ -24,8 +24,6 @@ final class StoreSegments {
     private static final byte MARK = 0;
     private static final byte WATERMARK = 1;
 
-    final NeededSegments needed;
-
     private final RawStore store;
     private final StoreShape shape;
 
@@ -42,6 +40,8 @@ final class StoreSegments {
     private volatile long last = -1;
     private volatile long streamTimeMs = UNKNOWN_MS;
     private volatile long firstKept;
+    private long firstInBackend;
+    private long firstRestoredMs;
     private int sequence = -1;
 
     /** No session of the store is longer. Negative until {@link RawSessionStore} needs it. */
@@ -57,7 +57,6 @@ final class StoreSegments {
     StoreSegments(RawStore store) {
         this.store = store;
         this.shape = store.spec().shape();
-        this.needed = new NeededSegments(shape.segmentMs(), shape.retentionMs());
         this.maxIndexBytes = store.maxUncommittedBytes();
     }
 
@@ -82,6 +81,12 @@ final class StoreSegments {
     void keepRestored() {
         reset();
         isTimeGuessed = false;
+    }
+
+    /** Implements {@link StoreTime#firstRestoredMs}. */
+    long firstRestoredMs() {
+        restore();
+        return firstRestoredMs;
     }
 
     /** Implements {@link StoreTime#keepExpired}. */
@@ -186,13 +191,19 @@ final class StoreSegments {
     private void deleteBefore(long segment) {
         if (segment > firstKept) {
             firstKept = segment;
-            store.writeBack().deleteBelow(segment);
         }
     }
 
-    /** Returns the segments before a limit that may contain entries and are {@linkplain NeededSegments needed}, in ascending order. */
-    List<Long> neededBefore(long limit) {
-        return used.headSet(limit).stream().filter(needed.now()::test).toList();
+    /**
+     * Returns the key below which the next write deletes all entries, or null if it deletes none. They are deleted in the
+     * backend only, without changelog records.
+     */
+    byte @Nullable [] deletedBelow() {
+        return firstNeeded() > firstInBackend ? prefix(firstNeeded()) : null;
+    }
+
+    private long firstNeeded() {
+        return firstKept == 0 ? 0 : Math.min(firstKept, store.time().joinedFromMs() / shape.segmentMs());
     }
 
     /**
@@ -200,9 +211,8 @@ final class StoreSegments {
      * closed can still read them, even if one record has advanced the time several times.
      */
     void onWritten() {
-        if (before(firstKept) >= 0) {
-            used.headSet(firstKept).retainAll(neededBefore(firstKept));
-        }
+        firstInBackend = firstNeeded();
+        used.headSet(firstInBackend).clear();
     }
 
     /**
@@ -225,6 +235,7 @@ final class StoreSegments {
         last = -1;
         streamTimeMs = UNKNOWN_MS;
         firstKept = 0;
+        firstInBackend = 0;
         sequence = -1;
         longestSessionMs = UNKNOWN_MS;
         index = null;
@@ -282,7 +293,7 @@ final class StoreSegments {
         }
     }
 
-    static byte[] prefix(long segment) {
+    private static byte[] prefix(long segment) {
         return ByteBuffer.allocate(Long.BYTES).putLong(segment).array();
     }
 
@@ -333,7 +344,9 @@ final class StoreSegments {
         long keptMs =
                 keptTimesMs.stream().mapToLong(LongSupplier::getAsLong).min().orElse(UNKNOWN_MS);
         long retainedMs = Math.min(minRetainedMs(), Math.max(0, keptMs) - shape.retentionMs());
-        long firstMs = Math.max(firstKept * shape.segmentMs(), retainedMs);
+        long firstMs = Math.min(
+                Math.max(firstKept * shape.segmentMs(), retainedMs),
+                store.time().joinedFromMs());
         // The final result of a session is read one millisecond after it has expired.
         return firstMs > 0 ? firstMs - 1 : Long.MIN_VALUE;
     }
@@ -428,6 +441,10 @@ final class StoreSegments {
             }
             segment = last + 1;
         }
+        // What is missing before the first segment may have been deleted, unless it is retained at the end of the last
+        // one.
+        long retainedMs = Math.max(0, last * shape.segmentMs() + shape.segmentMs() - shape.retentionMs());
+        firstRestoredMs = last < 0 ? 0 : Math.min(used.first() * shape.segmentMs(), retainedMs);
         if (shape.kind() == StoreShape.Kind.VERSIONED) {
             // Versioned stores store their stream time each time it advances.
             streamTimeMs = storedTimeMs();

@@ -1,5 +1,7 @@
 package io.splashdam.state.store;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoreTime {
     private final RawStore store;
     private final StoreSegments storeSegments;
+    private final List<LongSupplier> joinLimitsMs = new ArrayList<>();
     private @Nullable LongUnaryOperator clock;
+    private long joinedFromMs = Long.MAX_VALUE;
 
     StoreTime(RawStore store, StoreSegments storeSegments) {
         this.store = store;
@@ -58,19 +62,32 @@ public final class StoreTime {
     }
 
     /**
-     * Keeps the windows or sessions that records with timestamps in a range may look up, even if they have expired.
-     * {@link RawStore#slot} finds such entries. Both bounds are inclusive, and are read before entries are deleted. A first
-     * time of {@link Long#MAX_VALUE} means that there are no such records.
+     * Keeps the windows or sessions from a time on, even if they have expired. {@link RawStore#slot} finds such entries.
+     *
+     * @param limitMs returns a time that is not negative and never goes back. It is read with each commit
      */
-    public void keepForJoin(LongSupplier firstMs, LongSupplier lastMs) {
-        storeSegments.needed.add(firstMs, lastMs);
+    public void keepForJoin(LongSupplier limitMs) {
+        joinLimitsMs.add(limitMs);
+        joinedFromMs = 0;
     }
 
-    /** Returns the last time of the last segment with entries, or -1 if there is none. */
-    public long endOfLastSegmentMs() {
-        long segmentMs = store.spec().shape().segmentMs();
-        long startMs = storeSegments.last() * segmentMs;
-        return startMs < 0 ? -1 : startMs + Math.min(segmentMs - 1, Long.MAX_VALUE - startMs);
+    /** Returns the earliest {@linkplain #keepForJoin limit of a join} at the last commit, or {@link Long#MAX_VALUE}. */
+    public long joinedFromMs() {
+        return joinedFromMs;
+    }
+
+    /** Returns a time from which earlier runs have deleted no segment, judging by the entries that they have left. */
+    public long firstRestoredMs() {
+        return storeSegments.firstRestoredMs();
+    }
+
+    void onCommitted() {
+        if (!joinLimitsMs.isEmpty()) {
+            joinedFromMs = joinLimitsMs.stream()
+                    .mapToLong(LongSupplier::getAsLong)
+                    .min()
+                    .orElseThrow();
+        }
     }
 
     /** Returns true if {@link #setClock} has been called. */
@@ -99,11 +116,8 @@ public final class StoreTime {
         return storeSegments.streamTimeMs();
     }
 
-    /**
-     * Returns true if a window or session store has deleted the entries of this time, or keeps them only for its readers.
-     * Operators must not write such entries.
-     */
-    public boolean hasDeleted(long timeMs) {
+    /** Returns true if a window or session store has deleted the entries of this time, or keeps them only for its readers. */
+    public boolean isTooOldToWrite(long timeMs) {
         long segmentMs = store.spec().shape().segmentMs();
         return storeSegments.isDeleted(timeMs) || timeMs / segmentMs < firstWritableMs() / segmentMs;
     }

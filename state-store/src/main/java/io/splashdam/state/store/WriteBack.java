@@ -6,11 +6,8 @@ import io.splashdam.state.VersionChanges;
 import io.splashdam.state.cache.CacheLimit;
 import io.splashdam.state.cache.KeyOrder;
 import io.splashdam.state.cache.StoreCache;
-import java.nio.ByteBuffer;
-import java.util.Collections;
-import java.util.List;
+import java.util.Arrays;
 import java.util.function.IntPredicate;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * the task's thread. {@link StateStores} calls it for each commit.
  */
 final class WriteBack {
+    private static final byte[] NO_BYTES = {};
+
     private final RawStore store;
     private final int index;
     private final StoreCache cache;
@@ -28,9 +27,6 @@ final class WriteBack {
     private final StoreSegments storeSegments;
     private final @Nullable VersionChanges versionChanges;
     private final @Nullable ExternalStore external;
-
-    /** The segment before which the next write deletes entries, or 0. */
-    private volatile long deletedBelow;
 
     WriteBack(
             RawStore store,
@@ -53,14 +49,6 @@ final class WriteBack {
 
     boolean isFull() {
         return cache.dirtyBytes() + versionBytes() > limit.uncommittedBytes() || needsWrite();
-    }
-
-    /**
-     * Deletes the earlier segments with the next write, except for those that are {@linkplain NeededSegments needed}. They
-     * are deleted in the backend only, without changelog records.
-     */
-    void deleteBelow(long segment) {
-        deletedBelow = segment;
     }
 
     /** Returns true if a commit alone does not make room. */
@@ -87,12 +75,10 @@ final class WriteBack {
     private boolean dropObsolete() {
         store.load();
         long firstReadMs = storeSegments.firstReadableMs();
-        LongPredicate isJoined = storeSegments.needed.now();
-        long segmentMs = store.spec().shape().segmentMs();
         IntPredicate isNeeded = slot -> {
             long timeMs = lookup.timeMs(slot);
             // A change must replace what the backend has, even if it is a deletion or has expired.
-            return (cache.valueLength(slot) >= 0 && (timeMs >= firstReadMs || isJoined.test(timeMs / segmentMs)))
+            return (cache.valueLength(slot) >= 0 && timeMs >= firstReadMs)
                     || (cache.isUnwritten(slot) && written.mayContain(timeMs));
         };
         synchronized (cache) {
@@ -124,28 +110,18 @@ final class WriteBack {
             throw new IllegalStateException("Expected store " + store.name()
                     + " to have no uncommitted changes, but found " + cache.dirtyCount());
         }
-        long below = deletedBelow;
-        List<Long> spared = below == 0 ? List.of() : storeSegments.neededBefore(below);
-        // The range deletions remove the entries that are left out here.
+        byte[] below = storeSegments.deletedBelow();
+        // The range deletion removes the entries below its bound.
         long[] slots = KeyOrder.ofUnwritten(
                 cache,
-                slot -> (below == 0 || !isDeleted(slot, below, spared))
+                slot -> (below == null || !isBelow(below, slot))
                         && (cache.valueLength(slot) >= 0 || written.mayContain(lookup.timeMs(slot))));
         for (long sorted : slots) {
             written.onWrite(lookup.timeMs((int) sorted));
             cache.addTo(write, index, (int) sorted);
         }
-        long from = 0;
-        for (long segment : spared) {
-            deleteSegments(write, from, segment);
-            from = segment + 1;
-        }
-        deleteSegments(write, from, below);
-    }
-
-    private void deleteSegments(StateWrite write, long from, long to) {
-        if (from < to) {
-            write.deleteRange(index, StoreSegments.prefix(from), StoreSegments.prefix(to));
+        if (below != null) {
+            write.deleteRange(index, NO_BYTES, below);
         }
     }
 
@@ -165,10 +141,9 @@ final class WriteBack {
         }
     }
 
-    private boolean isDeleted(int slot, long below, List<Long> spared) {
-        long segment = ByteBuffer.wrap(cache.arena()).getLong(cache.keyAt(slot));
-        // The times that are stored beside the entries have a negative segment.
-        return segment >= 0 && segment < below && Collections.binarySearch(spared, segment) < 0;
+    private boolean isBelow(byte[] bound, int slot) {
+        int at = cache.keyAt(slot);
+        return Arrays.compareUnsigned(cache.arena(), at, at + cache.keyLength(slot), bound, 0, bound.length) < 0;
     }
 
     /** Called when the changelog contains all changes. */
@@ -177,6 +152,7 @@ final class WriteBack {
         objects.writePending();
         cache.clearDirty();
         store.clearDeletionHeaders();
+        store.time().onCommitted();
         clearVersionChanges();
     }
 
@@ -192,7 +168,6 @@ final class WriteBack {
             cache.clearUnwritten();
             store.reader().clearSorted();
         }
-        deletedBelow = 0;
         storeSegments.onWritten();
         limit.onWritten();
         if (needsWrite()) {
@@ -215,7 +190,6 @@ final class WriteBack {
         cache.clear();
         clearVersionChanges();
         store.reader().clearSorted();
-        deletedBelow = 0;
         storeSegments.reset();
         Expiry expiry = store.expiry();
         if (expiry != null) {

@@ -219,7 +219,7 @@ class CachedObjectsTest {
                 } else {
                     store.putObject(slot, 0, value, text);
                 }
-                isDeleted.get(side).add(store.time().hasDeleted(0));
+                isDeleted.get(side).add(store.time().isTooOldToWrite(0));
             }
         }
 

@@ -49,24 +49,23 @@ class ExpiredSegmentsTest {
     }
 
     @Test
-    void onlyTheSegmentsThatAJoinNeedsAreKept() {
+    void segmentsAreKeptFromTheLimitOfAJoin() {
         StoreSpec spec = new StoreSpec("windows", ValueLayout.PLAIN, true, StoreShape.window(500, false));
         StateBackend backend = new MemoryBackend(1);
         StateStores stores = new StateStores(List.of(spec), backend, CACHE_BYTES);
-        long[] pendingMs = {2 * MINUTE_MS + 1_000};
-        stores.store("windows").time().keepForJoin(() -> pendingMs[0], () -> pendingMs[0]);
+        long[] limitMs = {7 * MINUTE_MS + 1_000};
+        stores.store("windows").time().keepForJoin(() -> limitMs[0]);
 
         for (int minute = 0; minute < 10; minute++) {
             windows(stores).put(KEY, minute * MINUTE_MS + 1_000, VALUE);
             commit(stores);
         }
-        assertThat(segments(backend)).containsExactly(2L, 9L);
+        assertThat(segments(backend)).containsExactly(7L, 8L, 9L);
         assertThat(starts(stores)).containsExactly(9 * MINUTE_MS + 1_000);
 
-        pendingMs[0] = Long.MAX_VALUE;
-        windows(stores).put(KEY, 10 * MINUTE_MS + 1_000, VALUE);
+        limitMs[0] = 9 * MINUTE_MS;
         commit(stores);
-        assertThat(segments(backend)).containsExactly(10L);
+        assertThat(segments(backend)).containsExactly(9L);
     }
 
     private static List<Long> segments(StateBackend backend) {

@@ -85,7 +85,8 @@ public final class ChangelogExpiry {
 
     private void addExpired(RawStore store, TopicPartition changelog, long timeMs, Map<TopicPartition, Long> expired) {
         StoreShape shape = store.spec().shape();
-        long beforeMs = Math.max(0, Math.max(0, timeMs) - shape.retentionMs()) - config.additionalWindowRetentionMs();
+        long retainedMs = Math.max(0, Math.max(0, timeMs) - shape.retentionMs());
+        long beforeMs = Math.min(retainedMs, store.time().joinedFromMs()) - config.additionalWindowRetentionMs();
         if (beforeMs > deletedBeforeMs.getOrDefault(changelog, 0L)
                 && ChangelogSettings.expiresByStreamTime(store.spec(), general)) {
             expired.put(changelog, beforeMs);

@@ -35,6 +35,17 @@ public final class Drops {
         report(cause, in.origin(), in.timestampMs(), () -> "");
     }
 
+    /** Counts a record whose window has expired in the table with which it is to be joined. */
+    public void addExpiredWindow(Row in) {
+        addToMetric();
+        report(
+                Cause.LATE,
+                in.origin(),
+                in.timestampMs(),
+                () ->
+                        ", whose window has expired in the joined table. Materialized.withRetention keeps windows longer");
+    }
+
     /** Counts a record that lacks the key or the value that the operator requires. */
     public void addIncomplete(Row in) {
         add(!in.key().isNull() && in.value().isNull() ? Cause.NULL_VALUE : Cause.NULL_KEY, in);

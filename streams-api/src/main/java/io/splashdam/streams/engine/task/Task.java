@@ -418,6 +418,9 @@ public final class Task implements TimedTask, AutoCloseable {
                 awaitCalls.run();
             }
         }
+        if (stage == stages.size() - 1) {
+            clock.advanceJoinLimits();
+        }
     }
 
     /** Appends all changes since the last commit to the changelogs. Returns the result of {@link ChangelogWriter#write}. */

@@ -22,7 +22,6 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.time.CallStages;
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
@@ -31,7 +30,6 @@ import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -49,7 +47,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -323,9 +320,6 @@ public final class TaskBuilder {
                             .time()
                             .setClock(taskProgress.clock().ofStore(name, node.name())));
         }
-        if (stores != null) {
-            keepPartners(node, stores);
-        }
         if (environment.order().isBackfill() && closesByTime(node)) {
             taskProgress.clock().of(node.name()).stop(taskProgress.operatorTimes());
         }
@@ -334,25 +328,6 @@ public final class TaskBuilder {
             taskProgress.clock().of(node.name()).keepPostponed(taskProgress.operatorTimes(), name);
         }
         return meter.of(node.name()).call(() -> factory.create(context.of(node, stores)));
-    }
-
-    /** Makes the window and session stores that a node looks up keep the partners of what is pending before it (ADR 124). */
-    private void keepPartners(ProcessorNode reader, StateStores stores) {
-        for (StoreSpec spec : part.stores()) {
-            StoreShape.Kind kind = spec.shape().kind();
-            if ((kind == StoreShape.Kind.WINDOW || kind == StoreShape.Kind.SESSION)
-                    && reader.stores().contains(spec.name())
-                    && !reader.mayWrite(List.of(spec.name()))) {
-                for (String node : Reachable.from(reader.parents(), this::parentsOf)) {
-                    EventClock clock = taskProgress.clock().of(node);
-                    stores.store(spec.name()).time().keepForJoin(clock::firstPendingMs, clock::lastPendingMs);
-                }
-            }
-        }
-    }
-
-    private Stream<String> parentsOf(String child) {
-        return part.nodes().stream().filter(node -> node.name().equals(child)).flatMap(node -> node.parents().stream());
     }
 
     private Operator sink(SinkNode sink) {

@@ -13,6 +13,8 @@ import java.util.function.LongSupplier;
  * <p>Pure. Owned by the task's thread.
  */
 public final class EventClock {
+    private static final LongSupplier NOTHING = () -> HeldTimes.NOTHING;
+
     final String node;
     private final boolean usesWatermarks;
     private final LongPredicate isFuture;
@@ -25,10 +27,12 @@ public final class EventClock {
 
     BooleanSupplier knowsHoldsBefore = () -> true;
 
-    LongSupplier ownHold = () -> HeldTimes.NOTHING;
+    LongSupplier ownHold = NOTHING;
 
-    private LongSupplier firstPendingMs = () -> ownHold.getAsLong();
-    private LongSupplier lastPendingMs = () -> Long.MAX_VALUE;
+    private LongSupplier firstOpenMs = NOTHING;
+
+    /** The retention of the node's {@linkplain #declareOpen windows}. */
+    long openRetentionMs;
 
     private BooleanSupplier isHolding = () -> ownHold.getAsLong() != HeldTimes.NOTHING;
 
@@ -126,22 +130,19 @@ public final class EventClock {
         isHolding = hasRecords;
     }
 
-    /**
-     * Declares the times of the windows for which the node may still forward records. Later joins keep the partners of
-     * these windows (ADR 124). Without this call, they are all times from the oldest held record on.
-     */
-    public void declarePending(LongSupplier firstMs, LongSupplier lastMs) {
-        firstPendingMs = firstMs;
-        lastPendingMs = lastMs;
+    /** Declares that the node aggregates windows, and may still change those from a time on; see {@link JoinLimit}. */
+    public void declareOpen(LongSupplier firstMs, long retentionMs) {
+        openRetentionMs = retentionMs;
+        firstOpenMs = firstMs;
     }
 
-    /** Returns the first {@linkplain #declarePending pending} time, or {@link HeldTimes#NOTHING}. */
-    public long firstPendingMs() {
-        return firstPendingMs.getAsLong();
+    long firstOpenMs() {
+        return firstOpenMs.getAsLong();
     }
 
-    public long lastPendingMs() {
-        return lastPendingMs.getAsLong();
+    /** Returns true if the node has declared held records or open windows. */
+    boolean hasDeclared() {
+        return ownHold != NOTHING || firstOpenMs != NOTHING;
     }
 
     /** Returns true if the node holds records now. */

@@ -198,8 +198,7 @@ public final class GroupClock {
         Map<Long, WriterTime> times = times();
         // Released records and the end of a hold advance the times of operators, although no offset changes.
         Set<TaskId> advanced = upstreamFirst.stream()
-                .filter(task ->
-                        !task.clock().usesWatermarks() && task.operatorTimes().hasChanged())
+                .filter(task -> task.operatorTimes().hasChanged())
                 .map(TimedTask::id)
                 .collect(Collectors.toSet());
         List<TopicPartition> changed = new ArrayList<>();

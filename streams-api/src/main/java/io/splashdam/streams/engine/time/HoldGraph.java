@@ -110,10 +110,7 @@ final class HoldGraph {
     }
 
     private static Stream<Node> parentsOf(Node child) {
-        return child.part.subTopology().nodes().stream()
-                .filter(node -> node.name().equals(child.name))
-                .flatMap(node -> node.parents().stream())
-                .map(name -> new Node(child.part, name));
+        return child.part.subTopology().parentsOf(child.name).map(name -> new Node(child.part, name));
     }
 
     /** A topic that closes a loop passes on no holds. */

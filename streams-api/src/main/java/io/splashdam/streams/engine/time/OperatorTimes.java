@@ -47,8 +47,8 @@ public final class OperatorTimes {
         add(name, new Time(inheritedMs::get, resume.andThen(inheritedMs::accumulate), false));
     }
 
-    /** Keeps a time that an operator has not reached yet. It does not count for {@link #earliestMs}. */
-    void keepAside(String name, LongSupplier read, LongConsumer resume) {
+    /** Keeps a time other than the stream time of an operator. It does not count for {@link #earliestMs}. */
+    public void keepAside(String name, LongSupplier read, LongConsumer resume) {
         add(name, new Time(read, resume, false));
     }
 

@@ -1,7 +1,9 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.state.store.StoreTime;
 import io.splashdam.streams.engine.time.Sequencer.DelayedHold;
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
@@ -43,6 +45,8 @@ public final class TaskClock {
     private final List<Step> upstreamFirst = new ArrayList<>();
     private final Queue<EventClock> caughtUp = new ArrayDeque<>();
     private final CombinedWatermark inputs = new CombinedWatermark();
+    private final Map<String, List<JoinLimit>> joinLimits = new HashMap<>();
+    private final SubTopology part;
     private final Sequencer sequencer;
     private final boolean usesWatermarks;
     private final long boundMs;
@@ -113,6 +117,7 @@ public final class TaskClock {
 
     /** @param isFuture returns true for a timestamp that must not advance the time */
     public TaskClock(SubTopology part, OrderPlan plan, Sequencer sequencer, LongPredicate isFuture) {
+        this.part = part;
         this.sequencer = sequencer;
         this.boundMs = plan.watermarkBoundMs(part.id());
         this.usesWatermarks = boundMs >= 0;
@@ -210,6 +215,27 @@ public final class TaskClock {
             }
             return timeMs;
         };
+    }
+
+    /** Creates the limit of a node that looks up windows in a store. The nodes before it must have been created. */
+    public JoinLimit addJoinLimit(String node, StoreTime store, long retentionMs, boolean allowsLag) {
+        List<EventClock> awaited = Reachable.from(part.parentsOf(node).toList(), part::parentsOf).stream()
+                .map(this::of)
+                .filter(EventClock::hasDeclared)
+                .toList();
+        JoinLimit limit = new JoinLimit(store, retentionMs, awaited, allowsLag, sequencer);
+        joinLimits.computeIfAbsent(node, any -> new ArrayList<>()).add(limit);
+        return limit;
+    }
+
+    /** Returns true if a node has {@linkplain #addJoinLimit added a limit}. */
+    public boolean looksUpWindows(String node) {
+        return joinLimits.containsKey(node);
+    }
+
+    /** Called before a commit, when all operators have been flushed. */
+    public void advanceJoinLimits() {
+        joinLimits.values().forEach(limits -> limits.forEach(JoinLimit::advance));
     }
 
     /** Returns true if the task has the node, and that holds records. */

@@ -86,4 +86,9 @@ public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stor
         }
         return children;
     }
+
+    /** Returns the names of the nodes that forward to a node. */
+    public Stream<String> parentsOf(String name) {
+        return nodes.stream().filter(node -> node.name().equals(name)).flatMap(node -> node.parents().stream());
+    }
 }

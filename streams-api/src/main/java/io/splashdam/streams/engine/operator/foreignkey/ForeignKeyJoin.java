@@ -2,8 +2,10 @@ package io.splashdam.streams.engine.operator.foreignkey;
 
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.join.StreamStreamJoin;
+import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.errors.TopologyException;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -49,5 +51,16 @@ public record ForeignKeyJoin(
      */
     private static Codec<?> codec(OperatorContext context, Serde<?> serde, String topic) {
         return Codecs.forStore(serde, context.applicationId() + "-" + topic);
+    }
+
+    /** Opens one of the two tables. A row is looked up again whenever its partner changes, so it must not expire unnoticed. */
+    static TableView.Lookup open(TableView table, OperatorContext context) {
+        TableView.Lookup lookup = table.open(context);
+        if (context.isOrderOfTime() && context.progress().clock().looksUpWindows(context.name())) {
+            throw new TopologyException("the foreign-key join " + context.label(context.name())
+                    + " reads a table of windows, whose rows expire while the join still needs them. Join a copy of"
+                    + " that table, made with toStream().toTable()");
+        }
+        return lookup;
     }
 }

@@ -35,7 +35,7 @@ public final class ResponseJoin implements Operator {
     private ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
         this.output = context.output();
         this.drops = context.drops();
-        this.table = table.open(context);
+        this.table = ForeignKeyJoin.open(table, context);
         this.valueSerde = join.leftValueCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
         this.join = join;

@@ -24,7 +24,7 @@ public final class SubscriptionJoin implements Operator {
 
     private SubscriptionJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
         this.output = context.output();
-        this.table = table.open(context);
+        this.table = ForeignKeyJoin.open(table, context);
         this.keySerde = join.leftKeyCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
     }

@@ -74,7 +74,6 @@ public final class GraceBuffer implements Operator {
         this.graceMs = held.graceMs();
         this.clock = context.clock();
         clock.declareHeld(this::oldestHeldMs);
-        clock.declarePending(this::oldestHeldMs, () -> latestMs);
         this.histories = TableHistory.of(context, table);
         Output output = context.output();
         histories.forEach(

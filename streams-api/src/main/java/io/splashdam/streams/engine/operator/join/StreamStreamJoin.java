@@ -132,7 +132,6 @@ public final class StreamStreamJoin implements Operator {
         if (plan.waiting() != null && plan.isLeft()) {
             taskProgress.keepTime(plan.waiting(), time::streamTimeMs, time::advance);
             clock.declareHeld(() -> time.oldestWaitingMs(Objects.requireNonNull(waiting)));
-            clock.declarePending(() -> time.oldestWaitingMs(Objects.requireNonNull(waiting)), time::latestMs);
         }
         this.beforeMs = plan.beforeMs();
         this.afterMs = plan.afterMs();

@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins each record with the table's value for its key at its timestamp.  Records
+ * Joins each record with the table's value for its key at its timestamp. Records
  * without a value are dropped. Records without a key are dropped as well, except in a left join.
  *
  * <p>Owned by the task's thread.
@@ -89,6 +89,10 @@ public final class StreamTableJoin implements Operator {
             return;
         }
         Field key = lookupKey(in);
+        if (!key.isNull() && table.hasExpired(key)) {
+            drops.addExpiredWindow(in);
+            return;
+        }
         Object other = key.isNull()
                 ? null
                 : table.find(key, TableView.Version.AS_OF, in.timestampMs())

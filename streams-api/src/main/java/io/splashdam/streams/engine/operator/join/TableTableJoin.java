@@ -91,6 +91,10 @@ public final class TableTableJoin implements Operator {
             drops.addIgnoredChange(in);
             return;
         }
+        if (other.hasExpired(in.key())) {
+            joinExpired(in);
+            return;
+        }
         TableView.Found found = other.findLatest(in.key());
         Object key = in.key().get();
         Object otherValue = found.value().get();
@@ -104,6 +108,16 @@ public final class TableTableJoin implements Operator {
         Field old = isOldValueSent ? Field.of(joined(key, oldValue, otherValue)) : null;
         long timestampMs = otherValue == null ? in.timestampMs() : Math.max(in.timestampMs(), found.timestampMs());
         output.forward(in.withChange(joined, old).withTimestamp(timestampMs));
+    }
+
+    /** Handles a change whose partner is no longer known. Only a deletion can have a result that does not depend on it. */
+    private void joinExpired(Row in) {
+        boolean isRequired = join.kind() == Kind.INNER || (join.kind() == Kind.LEFT && isLeft);
+        if (in.value().isNull() && isRequired && !isOldValueSent) {
+            output.forward(in.withChange(Field.NULL, null));
+        } else {
+            drops.addExpiredWindow(in);
+        }
     }
 
     @Override
@@ -152,6 +166,11 @@ public final class TableTableJoin implements Operator {
                     Math.max(
                             leftValue == null ? Long.MIN_VALUE : one.timestampMs(),
                             rightValue == null ? Long.MIN_VALUE : other.timestampMs()));
+        }
+
+        @Override
+        public boolean hasExpired(Field key) {
+            return left.hasExpired(key) || right.hasExpired(key);
         }
 
         @Override

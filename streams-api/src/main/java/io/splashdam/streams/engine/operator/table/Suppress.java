@@ -70,7 +70,6 @@ public final class Suppress implements Operator {
         this.buffer = SuppressionBuffer.of(context, store);
         taskProgress.keepTime(store.name(), () -> streamTimeMs, this::resume);
         clock.declareHeld(buffer::oldestMs);
-        clock.declarePending(buffer::oldestMs, () -> buffer.count() > 0 ? buffer.lastTimeMs() : TaskProgress.NONE);
     }
 
     private void resume(long timeMs) {

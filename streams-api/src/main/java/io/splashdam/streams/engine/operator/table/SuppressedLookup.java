@@ -21,6 +21,12 @@ record SuppressedLookup(SuppressionBuffer buffer, TableView.Lookup upstream) imp
     }
 
     @Override
+    public boolean hasExpired(Field key) {
+        buffer.restore();
+        return upstream.hasExpired(key) && buffer.get(buffer.keyBytes(key)) == null;
+    }
+
+    @Override
     public void advance(long timestampMs) {
         upstream.advance(timestampMs);
     }

@@ -105,6 +105,11 @@ public final class TableTransform implements Operator {
         }
 
         @Override
+        public boolean hasExpired(Field key) {
+            return upstream.hasExpired(key);
+        }
+
+        @Override
         public void advance(long timestampMs) {
             upstream.advance(timestampMs);
         }

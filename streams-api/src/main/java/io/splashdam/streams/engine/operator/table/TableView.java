@@ -80,6 +80,11 @@ public interface TableView {
             return find(key, Version.LATEST, TaskProgress.NONE);
         }
 
+        /** Returns true if the table no longer knows whether it had a value for a windowed key, which must not be null. */
+        default boolean hasExpired(Field key) {
+            return false;
+        }
+
         /** Advances the time of the table's store to the timestamp of a record that is about to be joined. */
         default void advance(long timestampMs) {}
 
@@ -139,6 +144,7 @@ public interface TableView {
                 RawStore opened = context.store(store.name());
                 Codec<?> keys = context.keyCodec(store.name(), store.keySerde());
                 return new WindowedLookup(
+                        context,
                         opened,
                         opened.spec().shape().kind() == StoreShape.Kind.SESSION
                                 ? Codecs.sessionWindowed(keys)
@@ -216,6 +222,11 @@ public interface TableView {
             Found found = upstream.find(key, version, timestampMs);
             Object value = found.value().get();
             return value == null ? Found.NOTHING : found.withValue(mapper.apply(key.get(), value));
+        }
+
+        @Override
+        public boolean hasExpired(Field key) {
+            return upstream.hasExpired(key);
         }
 
         @Override

@@ -4,8 +4,11 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StoreValues;
+import io.splashdam.streams.engine.time.JoinLimit;
 
 /** Reads a table of windows or sessions by its windowed keys. Owned by the task's thread. */
 final class WindowedLookup implements TableView.Lookup {
@@ -13,14 +16,40 @@ final class WindowedLookup implements TableView.Lookup {
     private final StoreShape shape;
     private final Codec<?> windowedSerde;
     private final StoreValues values;
+    private final JoinLimit limit;
+
+    /** False if a join takes an expired window for a missing one, as in Kafka Streams. */
+    private final boolean isLimitChecked;
+
     private final ByteSink windowed = new ByteSink(64);
     private final ByteSink stored = new ByteSink(64);
 
-    WindowedLookup(RawStore store, Codec<?> windowedSerde, Codec<?> valueSerde) {
+    WindowedLookup(OperatorContext context, RawStore store, Codec<?> windowedSerde, Codec<?> valueSerde) {
         this.store = store;
         this.shape = store.spec().shape();
         this.windowedSerde = windowedSerde;
         this.values = new StoreValues(store, valueSerde);
+        TaskProgress progress = context.progress();
+        this.limit = progress.clock()
+                .addJoinLimit(context.name(), store.time(), shape.retentionMs(), context.isOrderOfTime());
+        progress.operatorTimes()
+                .keepAside(progress.storedName(store.name()) + " joined", limit::limitMs, limit::resume);
+        store.time().keepForJoin(limit::limitMs);
+        this.isLimitChecked = context.isOrderOfTime();
+    }
+
+    @Override
+    public boolean hasExpired(Field key) {
+        if (!isLimitChecked) {
+            return false;
+        }
+        serialize(key);
+        long timeMs = shape.timeMs(windowed.array(), 0, windowed.size());
+        // A store of the application deletes its entries regardless of the limit.
+        boolean mayBeDeleted =
+                store.external() != null && timeMs <= store.time().streamTimeMs() - shape.retentionMs();
+        return timeMs < limit.limitMs()
+                || (mayBeDeleted && findLatest(key).value().isNull());
     }
 
     /** The timestamp of a session is its end. */
@@ -37,12 +66,16 @@ final class WindowedLookup implements TableView.Lookup {
                 shape.timeMs(store.keys(), store.keyAt(slot) + front, store.keyLength(slot) - front));
     }
 
-    private int slot(Field key) {
+    private void serialize(Field key) {
         windowed.clear();
         key.serialize(windowedSerde, windowed);
         if (shape.kind() == StoreShape.Kind.WINDOW) {
             windowed.writeInt(0);
         }
+    }
+
+    private int slot(Field key) {
+        serialize(key);
         stored.clear();
         stored.writeLong(shape.segmentOf(windowed.array(), 0, windowed.size()));
         stored.write(windowed.array(), 0, windowed.size());

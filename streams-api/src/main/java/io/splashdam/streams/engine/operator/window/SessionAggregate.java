@@ -86,7 +86,7 @@ public final class SessionAggregate implements Operator {
         taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::resume);
         table.store().time().addKeptTime(() -> streamTimeMs);
         this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
-        table.declareHeld(clock, store::latestEndMs, () -> streamTimeMs - graceMs - gapMs);
+        table.declareWindows(clock, store::latestEndMs, () -> streamTimeMs - graceMs - gapMs);
     }
 
     /** Returns a factory for an operator that keeps its sessions in {@code store}. */
@@ -149,7 +149,7 @@ public final class SessionAggregate implements Operator {
             startMs = Math.min(startMs, session.startMs());
             endMs = Math.max(endMs, session.endMs());
         }
-        if (endMs < closedBeforeMs || table.store().time().hasDeleted(endMs)) {
+        if (endMs < closedBeforeMs || table.store().time().isTooOldToWrite(endMs)) {
             late.addMissedWindow(startMs, endMs);
             late.finishRecord(in, false, closedBeforeMs, streamTimeMs);
             return;

@@ -83,7 +83,7 @@ public final class SlidingAggregate implements Operator {
         }
         taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::advance);
         this.closed = table.isOnClose() ? new ClosedSlidingWindowEmitter(store, table, differenceMs) : null;
-        table.declareHeld(clock, store::latestStartMs, () -> streamTimeMs - graceMs - differenceMs);
+        table.declareWindows(clock, store::latestStartMs, () -> streamTimeMs - graceMs - differenceMs);
     }
 
     /** Returns a factory for an operator that keeps its windows in {@code store}. */
@@ -126,7 +126,7 @@ public final class SlidingAggregate implements Operator {
 
     private void aggregate(Row in) {
         if (timestampMs + 1 + differenceMs <= closedBeforeMs
-                || table.store().time().hasDeleted(Math.max(0, timestampMs - differenceMs))) {
+                || table.store().time().isTooOldToWrite(Math.max(0, timestampMs - differenceMs))) {
             late.addMissedWindow(timestampMs - differenceMs, timestampMs);
             late.finishRecord(in, false, closedBeforeMs, streamTimeMs);
             return;

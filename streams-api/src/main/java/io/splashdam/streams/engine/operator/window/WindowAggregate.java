@@ -68,7 +68,7 @@ public final class WindowAggregate implements Operator {
                 LateRecords.of(context, changes.isLateForwarded(), windows.gracePeriodMs()));
         this.closed = table.isOnClose() ? new ClosedWindowEmitter(windowed, table, (TimeWindows) windows) : null;
         this.folding = folding;
-        table.declareHeld(context.clock(), windowed::latestStartMs, slots::firstOpenMs);
+        table.declareWindows(context.clock(), windowed::latestStartMs, slots::firstOpenMs);
     }
 
     /**

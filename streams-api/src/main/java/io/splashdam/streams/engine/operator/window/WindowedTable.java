@@ -100,10 +100,6 @@ final class WindowedTable {
             store.time().keepRestored();
         }
         StoreShape shape = store.spec().shape();
-        context.clock()
-                .declarePending(
-                        () -> store.time().streamTimeMs() - shape.retentionMs(),
-                        () -> Math.max(store.time().streamTimeMs(), store.time().endOfLastSegmentMs()));
         this.keyFrontBytes = shape.prefixBytes();
         this.keyBackBytes = shape.kind() == StoreShape.Kind.WINDOW ? Integer.BYTES : 0;
         this.valueFrontBytes = store.spec().layout().prefixBytes();
@@ -117,13 +113,18 @@ final class WindowedTable {
     }
 
     /**
-     * Lets watermarks wait for the results of open windows. Both times are starts of windows, or ends of sessions. No
-     * result has a timestamp before that of its window.
+     * Lets watermarks and the limits of joins wait for the results of open windows. Both times are starts of windows, or
+     * ends of sessions. No result has a timestamp before that of its window.
      *
      * @param storedMs finds the latest window in the store
      * @param firstOpenMs returns the earliest window that can be open
      */
-    void declareHeld(EventClock clock, LongSupplier storedMs, LongSupplier firstOpenMs) {
+    void declareWindows(EventClock clock, LongSupplier storedMs, LongSupplier firstOpenMs) {
+        // Closed windows can change while they are retained, because a record can merge closed sessions.
+        long retentionMs = store.spec().shape().retentionMs();
+        clock.declareOpen(
+                () -> Math.min(firstOpenMs.getAsLong(), Math.max(0, store.time().streamTimeMs()) - retentionMs),
+                retentionMs);
         if (isOnClose) {
             clock.declareHeld(() -> {
                 latestMs = isLatestRestored ? latestMs : storedMs.getAsLong();
