@@ -42,8 +42,8 @@ public final class Drops {
                 Cause.LATE,
                 in.origin(),
                 in.timestampMs(),
-                () ->
-                        ", whose window has expired in the joined table. Materialized.withRetention keeps windows longer");
+                () -> ", whose window has expired in the joined table. Give that table a longer"
+                        + " Materialized.withRetention");
     }
 
     /** Counts a record that lacks the key or the value that the operator requires. */

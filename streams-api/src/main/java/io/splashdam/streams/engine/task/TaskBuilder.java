@@ -353,7 +353,8 @@ public final class TaskBuilder {
                         topic,
                         serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde()),
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
-        TopicSink operator = new TopicSink(sink, topicInLog(topic), target, format, policy, partition);
+        SinkNode placed = topology.isRepartition(topic) ? WindowPlacement.of(sink, topology, serdes) : sink;
+        TopicSink operator = new TopicSink(placed, topicInLog(topic), target, format, policy, partition);
         if (!format.hasValues()
                 && environment.handlers().deadLetterTopic() != null
                 && (sink.valueSerde() != null || serdes.value() != null)) {
