@@ -13,6 +13,7 @@ import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
@@ -248,7 +249,8 @@ class ExpiredPartnerIT {
         "MEMBER, time, stream",
         "EMBEDDED, session, stream",
         "EMBEDDED, time, repartition",
-        "EMBEDDED, time, table"
+        "EMBEDDED, time, table",
+        "EMBEDDED, time, topic"
     })
     void newWindowedKeysReachThePartitionOfTheirWindow(Mode mode, String windows, String form) throws Exception {
         try (Rig rig = new Rig(temp)) {
@@ -258,12 +260,13 @@ class ExpiredPartnerIT {
                     : WindowedSerdes.sessionWindowedSerdeFrom(String.class);
             rig.client.createTopic("payments", 3, Map.of());
             rig.client.createTopic("orders", 3, Map.of());
+            rig.client.createTopic("keyed", 3, Map.of());
             for (int i = 0; i < 30; i++) {
                 rig.lines.writeByKey("payments", "shop" + i, "payment", 60_000);
                 rig.lines.writeByKey("orders", "shop" + i, "order", 70_000);
             }
 
-            Rig.catchUp(rig.start(mode, builder -> {
+            KafkaStreams app = rig.start(mode, builder -> {
                 KTable<Windowed<String>, String> paid = reduce(builder, "payments", windows, false);
                 KStream<Windowed<String>, String> orders = builder.<String, String>stream("orders")
                         .selectKey((shop, order) -> new Windowed<>(shop, window(60_000, isTime ? 60_000 : 0)));
@@ -273,6 +276,12 @@ class ExpiredPartnerIT {
                     case "repartition" ->
                         orders.repartition(Repartitioned.with(keys, Serdes.String()))
                                 .leftJoin(paid, joiner);
+                    case "topic" -> {
+                        orders.to("keyed", Produced.with(keys, Serdes.String()));
+                        yield builder.table("keyed", Consumed.with(keys, Serdes.String()))
+                                .join(paid, joiner)
+                                .toStream();
+                    }
                     default ->
                         orders.toTable(Materialized.with(keys, Serdes.String()))
                                 .join(paid, joiner)
@@ -281,8 +290,13 @@ class ExpiredPartnerIT {
                 joined.filter((window, both) -> both != null)
                         .selectKey((window, both) -> window.key())
                         .to("out");
-            }));
+            });
 
+            if (form.equals("table")) {
+                assertThat(Rig.failureOf(app)).hasMessageContaining("with to() and WindowedSerdes");
+                return;
+            }
+            Rig.catchUp(app);
             assertThat(rig.lines.values("out")).hasSize(30).containsOnly("order payment");
         }
     }

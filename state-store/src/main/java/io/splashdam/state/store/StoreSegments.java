@@ -42,6 +42,7 @@ final class StoreSegments {
     private volatile long firstKept;
     private long firstInBackend;
     private long firstRestoredMs;
+    private long latestPutMs = UNKNOWN_MS;
     private int sequence = -1;
 
     /** No session of the store is longer. Negative until {@link RawSessionStore} needs it. */
@@ -154,7 +155,13 @@ final class StoreSegments {
             return -1;
         }
         onUsed(segment);
+        latestPutMs = Math.max(latestPutMs, timeMs);
         return segment;
+    }
+
+    /** Implements {@link StoreTime#latestEntryMs}. */
+    long latestEntryMs() {
+        return Math.max(latestPutMs, Math.max(streamTimeMs(), lastSegmentMs()));
     }
 
     /** Notes that a segment has entries, without advancing the time. */
@@ -236,6 +243,7 @@ final class StoreSegments {
         streamTimeMs = UNKNOWN_MS;
         firstKept = 0;
         firstInBackend = 0;
+        latestPutMs = UNKNOWN_MS;
         sequence = -1;
         longestSessionMs = UNKNOWN_MS;
         index = null;
@@ -441,9 +449,9 @@ final class StoreSegments {
             }
             segment = last + 1;
         }
-        // What is missing before the first segment may have been deleted, unless it is retained at the end of the last
-        // one.
-        long retainedMs = Math.max(0, last * shape.segmentMs() + shape.segmentMs() - shape.retentionMs());
+        // What is missing before the first segment may have been deleted, unless it was still retained.
+        long latestMs = usesWatermarks ? time(WATERMARK) : (last + 1) * shape.segmentMs();
+        long retainedMs = Math.max(0, Math.max(0, latestMs) - shape.retentionMs());
         firstRestoredMs = last < 0 ? 0 : Math.min(used.first() * shape.segmentMs(), retainedMs);
         if (shape.kind() == StoreShape.Kind.VERSIONED) {
             // Versioned stores store their stream time each time it advances.

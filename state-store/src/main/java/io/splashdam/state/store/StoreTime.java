@@ -81,6 +81,11 @@ public final class StoreTime {
         return storeSegments.firstRestoredMs();
     }
 
+    /** Returns the time that the store would have if neither watermarks nor a clock held it back. */
+    public long latestEntryMs() {
+        return storeSegments.latestEntryMs();
+    }
+
     void onCommitted() {
         if (!joinLimitsMs.isEmpty()) {
             joinedFromMs = joinLimitsMs.stream()

@@ -353,7 +353,7 @@ public final class TaskBuilder {
                         topic,
                         serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde()),
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
-        SinkNode placed = topology.isRepartition(topic) ? WindowPlacement.of(sink, topology, serdes) : sink;
+        SinkNode placed = topology.isRepartition(topic) ? new WindowPlacement(topology, serdes).of(sink, target) : sink;
         TopicSink operator = new TopicSink(placed, topicInLog(topic), target, format, policy, partition);
         if (!format.hasValues()
                 && environment.handlers().deadLetterTopic() != null

@@ -1,57 +1,97 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.errors.TopologyException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends windowed keys to the task that aggregates their windows, if they are repartitioned for a join with these windows.
- * Kafka Streams hashes the window too, so that most of such records miss their partner. Other repartitionings keep that
- * hash, because stores that have moved here depend on it (ADR 124).
+ * Kafka Streams hashes the window too, so that most of such records miss their partner (ADR 124).
  */
-final class WindowPlacement {
-    private WindowPlacement() {}
-
-    /** Returns the sink of a repartition topic, with a partitioner that ignores the window if that is needed. */
-    static SinkNode of(SinkNode sink, ProcessorTopology topology, DefaultSerdes serdes) {
-        int windowBytes = windowBytes(sink.keySerde(), serdes);
-        if (sink.partitioner() != null || windowBytes == 0 || !isJoinedWithWindows(sink.topic(), topology, serdes)) {
+record WindowPlacement(ProcessorTopology topology, DefaultSerdes serdes) {
+    /**
+     * Returns the sink of a repartition topic, with a partitioner that ignores the window if that is needed.
+     *
+     * @throws TopologyException if the keys also reach a store, whose entries and queries rely on the usual hash
+     */
+    SinkNode of(SinkNode sink, SinkTarget target) {
+        int windowBytes = windowBytes(sink.keySerde());
+        if (sink.partitioner() != null || windowBytes == 0 || target.partitionCount() == 1) {
             return sink;
         }
-        return new SinkNode(
-                sink.name(),
-                sink.parents(),
-                sink.topic(),
-                sink.keySerde(),
-                sink.valueSerde(),
-                new KeyPrefixPartitioner(windowBytes),
-                null);
+        for (SubTopology part : topology.subTopologies()) {
+            for (SourceNode source : part.sources()) {
+                if (source.topics().contains(sink.topic()) && meetsWindows(part, source)) {
+                    expectNoStore(part, source);
+                    return sink.withPartitioner(new KeyPrefixPartitioner(windowBytes));
+                }
+            }
+        }
+        return sink;
     }
 
-    private static boolean isJoinedWithWindows(String topic, ProcessorTopology topology, DefaultSerdes serdes) {
-        return topology.copartitions().stream()
-                        .anyMatch(join ->
-                                join.topics().size() > 1 && join.topics().contains(topic))
-                && topology.subTopologies().stream()
-                        .filter(part -> part.sources().stream()
-                                .anyMatch(source -> source.topics().contains(topic)))
-                        .flatMap(part -> part.stores().stream())
-                        .anyMatch(store -> aggregatesPlainKeys(store, topology.storeSerdes(store.name()), serdes));
+    /** Returns true if an operator combines the records of a source with the results of a windowed aggregation. */
+    private boolean meetsWindows(SubTopology part, SourceNode source) {
+        return usersOfStores(part).filter(node -> !node.operator().isCustom()).anyMatch(node -> {
+            List<String> writers = usersOfStores(part)
+                    .filter(other -> other.equals(node) || other.mayWrite(node.stores()))
+                    .map(ProcessorNode::name)
+                    .toList();
+            Set<String> before = Reachable.from(writers, part::parentsOf);
+            return before.contains(source.name())
+                    && usersOfStores(part)
+                            .anyMatch(other -> before.contains(other.name()) && aggregatesPlainKeys(other));
+        });
     }
 
     /** The stores of a join of two streams have windows too, but keep duplicates. */
-    private static boolean aggregatesPlainKeys(StoreSpec store, StoreSerdes ofStore, DefaultSerdes serdes) {
-        return !ofStore.windows().isEmpty()
-                && !store.shape().retainsDuplicates()
-                && windowBytes(ofStore.key(), serdes) == 0;
+    private boolean aggregatesPlainKeys(ProcessorNode node) {
+        return node.mayWrite(node.stores())
+                && node.stores().stream()
+                        .flatMap(name -> topology.storeSpec(name).stream())
+                        .anyMatch(store -> {
+                            StoreSerdes ofStore = topology.storeSerdes(store.name());
+                            return !ofStore.windows().isEmpty()
+                                    && !store.shape().retainsDuplicates()
+                                    && windowBytes(ofStore.key()) == 0;
+                        });
     }
 
-    private static int windowBytes(@Nullable Serde<?> chosen, DefaultSerdes serdes) {
+    private void expectNoStore(SubTopology part, SourceNode source) {
+        usersOfStores(part)
+                .filter(node -> node.mayWrite(part.storesByKey()))
+                .filter(node -> Reachable.from(node.parents(), part::parentsOf).contains(source.name()))
+                .findFirst()
+                .ifPresent(node -> {
+                    throw new TopologyException(
+                            topology.nodeLabel(node.name())
+                                    + " stores new windowed keys, which are repartitioned by key and window. They are joined with"
+                                    + " windows that are partitioned by key alone, so most would miss their partner. After the"
+                                    + " change of the key, write the records to a topic with to() and WindowedSerdes, and read that topic");
+                });
+    }
+
+    private static Stream<ProcessorNode> usersOfStores(SubTopology part) {
+        return part.nodes().stream()
+                .flatMap(node ->
+                        node instanceof ProcessorNode user && !user.stores().isEmpty()
+                                ? Stream.of(user)
+                                : Stream.empty());
+    }
+
+    private int windowBytes(@Nullable Serde<?> chosen) {
         Serde<?> serde = chosen != null ? chosen : serdes.key();
         return serde == null ? 0 : Codecs.windowBytes(serde);
     }

@@ -42,6 +42,10 @@ public record SinkNode(
         return topicExtractor != null || (partitioner != null && partitioner.getsValues());
     }
 
+    public SinkNode withPartitioner(SinkPartitioner other) {
+        return new SinkNode(name, parents, topic, keySerde, valueSerde, other, topicExtractor);
+    }
+
     SinkNode withTopic(String other) {
         return new SinkNode(name, parents, other, keySerde, valueSerde, partitioner, topicExtractor);
     }

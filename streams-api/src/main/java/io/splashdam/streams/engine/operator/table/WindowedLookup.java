@@ -47,7 +47,7 @@ final class WindowedLookup implements TableView.Lookup {
         long timeMs = shape.timeMs(windowed.array(), 0, windowed.size());
         // A store of the application deletes its entries regardless of the limit.
         boolean mayBeDeleted =
-                store.external() != null && timeMs <= store.time().streamTimeMs() - shape.retentionMs();
+                store.external() != null && timeMs <= store.time().latestEntryMs() - shape.retentionMs();
         return timeMs < limit.limitMs()
                 || (mayBeDeleted && findLatest(key).value().isNull());
     }
