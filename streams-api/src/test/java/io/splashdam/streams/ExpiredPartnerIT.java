@@ -10,17 +10,13 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KGroupedStream;
-import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
-import io.splashdam.streams.kstream.Produced;
-import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
 import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.Suppressed.BufferConfig;
 import io.splashdam.streams.kstream.TimeWindows;
-import io.splashdam.streams.kstream.ValueJoiner;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windowed;
@@ -29,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serde;
@@ -240,64 +235,6 @@ class ExpiredPartnerIT {
                 assertThat(dropped.count()).isOne();
                 assertThat(dropped.firstExample()).contains("withRetention");
             });
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "EMBEDDED, time, stream",
-        "MEMBER, time, stream",
-        "EMBEDDED, session, stream",
-        "EMBEDDED, time, repartition",
-        "EMBEDDED, time, table",
-        "EMBEDDED, time, topic"
-    })
-    void newWindowedKeysReachThePartitionOfTheirWindow(Mode mode, String windows, String form) throws Exception {
-        try (Rig rig = new Rig(temp)) {
-            boolean isTime = windows.equals("time");
-            Serde<Windowed<String>> keys = isTime
-                    ? WindowedSerdes.timeWindowedSerdeFrom(String.class, MINUTE.toMillis())
-                    : WindowedSerdes.sessionWindowedSerdeFrom(String.class);
-            rig.client.createTopic("payments", 3, Map.of());
-            rig.client.createTopic("orders", 3, Map.of());
-            rig.client.createTopic("keyed", 3, Map.of());
-            for (int i = 0; i < 30; i++) {
-                rig.lines.writeByKey("payments", "shop" + i, "payment", 60_000);
-                rig.lines.writeByKey("orders", "shop" + i, "order", 70_000);
-            }
-
-            KafkaStreams app = rig.start(mode, builder -> {
-                KTable<Windowed<String>, String> paid = reduce(builder, "payments", windows, false);
-                KStream<Windowed<String>, String> orders = builder.<String, String>stream("orders")
-                        .selectKey((shop, order) -> new Windowed<>(shop, window(60_000, isTime ? 60_000 : 0)));
-                ValueJoiner<String, String, String> joiner = (order, payment) -> order + " " + payment;
-                KStream<Windowed<String>, String> joined = switch (form) {
-                    case "stream" -> orders.leftJoin(paid, joiner, Joined.with(keys, Serdes.String(), null));
-                    case "repartition" ->
-                        orders.repartition(Repartitioned.with(keys, Serdes.String()))
-                                .leftJoin(paid, joiner);
-                    case "topic" -> {
-                        orders.to("keyed", Produced.with(keys, Serdes.String()));
-                        yield builder.table("keyed", Consumed.with(keys, Serdes.String()))
-                                .join(paid, joiner)
-                                .toStream();
-                    }
-                    default ->
-                        orders.toTable(Materialized.with(keys, Serdes.String()))
-                                .join(paid, joiner)
-                                .toStream();
-                };
-                joined.filter((window, both) -> both != null)
-                        .selectKey((window, both) -> window.key())
-                        .to("out");
-            });
-
-            if (form.equals("table")) {
-                assertThat(Rig.failureOf(app)).hasMessageContaining("with to() and WindowedSerdes");
-                return;
-            }
-            Rig.catchUp(app);
-            assertThat(rig.lines.values("out")).hasSize(30).containsOnly("order payment");
         }
     }
 

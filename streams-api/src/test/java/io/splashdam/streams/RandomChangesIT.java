@@ -84,9 +84,11 @@ class RandomChangesIT {
 
         /** The responses of a foreign-key join keep their order only in memory. */
         String exchange() {
-            boolean hasResponses =
-                    before.operators.stream().anyMatch(operator -> operator.kind() == Kind.FOREIGN_KEY_JOIN);
-            return seed % 3 == 0 && !hasResponses ? "packed" : "local";
+            return seed % 3 == 0 && !hasForeignKeyJoin() ? "packed" : "local";
+        }
+
+        boolean hasForeignKeyJoin() {
+            return before.operators.stream().anyMatch(operator -> operator.kind() == Kind.FOREIGN_KEY_JOIN);
         }
 
         boolean isReordered() {
@@ -179,7 +181,16 @@ class RandomChangesIT {
         String id = "changed" + change.seed;
         List<Result> results = new CopyOnWriteArrayList<>();
         write(change, 0, RECORDS / 2);
-        run(id, change, change.before, results, false);
+        try {
+            run(id, change, change.before, results, false);
+        } catch (StreamsException e) {
+            if (!change.isByCrc || !change.hasForeignKeyJoin()) {
+                throw e;
+            }
+            // The join would miss its partners even without a change (ADR 125).
+            assertThat(e).hasStackTraceContaining("joins it with repartitioned records");
+            return "misplaced";
+        }
         run(id, change, change.before, results, false);
         write(change, RECORDS / 2, RECORDS);
         String refusal = refusal(id, change, results, "");

@@ -212,7 +212,9 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
     }
 
     private StateChange ofUnusedRepartition(String topic) {
-        String problem = stored.hasUnread().test(topic) ? "is no longer in the topology, but has unread records" : "";
+        String problem = stored.hasUnread().test(topic)
+                ? "is no longer in the topology, but has unread records, which would be lost"
+                : "";
         return new StateChange(topic, "repartition topic " + topic, StateChange.Outcome.GIVEN_UP, problem, topic);
     }
 }

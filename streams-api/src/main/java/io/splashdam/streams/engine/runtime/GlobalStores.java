@@ -219,6 +219,7 @@ public final class GlobalStores implements AutoCloseable {
                     new LocalPartitions(),
                     topic -> topic,
                     topic -> "",
+                    topic -> 0,
                     name -> name,
                     name -> null,
                     () -> opener.directory(id).toFile(),

@@ -139,6 +139,7 @@ final class TaskRegistry {
                 config.exchange() == ExchangeMode.LOCAL ? localPartitions : null,
                 this::logTopic,
                 topic -> topicIds.computeIfAbsent(topic, logClient::topicId),
+                this::hashedPartitions,
                 store -> topology.changelogTopic(config.applicationId(), store),
                 stores::shared,
                 () -> stores.directory(new TaskId(part.id(), partition)).toFile(),
@@ -154,6 +155,11 @@ final class TaskRegistry {
         metrics.add(task, part, this::logTopic);
 
         part.sources().forEach(source -> source.topics().forEach(topic -> connect(task, part, source, topic)));
+    }
+
+    private int hashedPartitions(String topic) {
+        int partitions = taskPlan.repartitionPartitionCounts().getOrDefault(topic, 0);
+        return partitions > 0 && logClient.hasOwnPartitioner() ? 0 : partitions;
     }
 
     /** Tasks that exchange records in memory share their waiting records. */

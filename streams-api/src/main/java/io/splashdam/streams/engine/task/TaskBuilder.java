@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.Serde;
@@ -66,6 +67,7 @@ public final class TaskBuilder {
     private final OrderPlan order;
     private final CallStages stages;
     private final CallPaths callPaths;
+    private final JoinPlacement placement;
 
     /**
      * Holds the environment of a task.
@@ -76,6 +78,8 @@ public final class TaskBuilder {
      *     the log
      * @param logTopic returns the name of a topic in the log for its name in the topology
      * @param topicId returns the id of a topic of the log, or an empty string if it is unknown
+     * @param hashedPartitions returns the number of partitions of a repartition topic; 0 for other topics, and if the
+     *     producer has a partitioner of the application
      * @param changelogTopic returns the name of a store's changelog
      * @param shared returns a global store by its name, or null if there is none
      * @param stateDir returns the directory of the task, which need not exist
@@ -94,6 +98,7 @@ public final class TaskBuilder {
             @Nullable LocalPartitions localPartitions,
             UnaryOperator<String> logTopic,
             UnaryOperator<String> topicId,
+            ToIntFunction<String> hashedPartitions,
             Function<String, String> changelogTopic,
             Function<String, @Nullable SharedStore> shared,
             Supplier<File> stateDir,
@@ -114,6 +119,7 @@ public final class TaskBuilder {
         this.order = environment.order().plan();
         this.stages = order.stages(part.id());
         this.callPaths = new CallPaths(topology);
+        this.placement = new JoinPlacement(topology, environment.serdes(), environment.hashedPartitions());
     }
 
     /**
@@ -269,6 +275,7 @@ public final class TaskBuilder {
                 meter,
                 processors,
                 node -> gate(stages.of(source.name()), stages.of(node)));
+        input.setPartitionCheck(placement.check(source, topic, context.isOrderOfTime()));
         if (callPaths.contains(source.name())) {
             input.giveIds(environment.topicId().apply(topicInLog(topic)), topology.isRepartition(topic));
         }
@@ -353,8 +360,7 @@ public final class TaskBuilder {
                         topic,
                         serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde()),
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
-        SinkNode placed = topology.isRepartition(topic) ? new WindowPlacement(topology, serdes).of(sink, target) : sink;
-        TopicSink operator = new TopicSink(placed, topicInLog(topic), target, format, policy, partition);
+        TopicSink operator = new TopicSink(placement.place(sink), topicInLog(topic), target, format, policy, partition);
         if (!format.hasValues()
                 && environment.handlers().deadLetterTopic() != null
                 && (sink.valueSerde() != null || serdes.value() != null)) {

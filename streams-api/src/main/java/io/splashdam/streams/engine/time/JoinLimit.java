@@ -24,7 +24,7 @@ public final class JoinLimit {
 
     /**
      * @param awaited the aggregations and the operators with held records before the join
-     * @param allowsLag false if the limit waits only for held records
+     * @param allowsLag false if the limit waits for an aggregation only within its retention
      */
     JoinLimit(StoreTime store, long retentionMs, List<EventClock> awaited, boolean allowsLag, Sequencer sequencer) {
         this.store = store;

@@ -105,6 +105,11 @@ public final class ProcessorTopology {
         return graph().copartitions();
     }
 
+    /** Returns the names of the input nodes of each operator that joins by key. */
+    public Collection<Set<String>> joinInputs() {
+        return graph().joined().values();
+    }
+
     /**
      * Returns true if a topic is a repartition topic of this topology. The name is given without the application id.
      */

@@ -219,6 +219,7 @@ public final class SimulatedThread {
                 null,
                 topic -> ExchangeMode.TOPIC.topic(topology, id, topic),
                 topic -> "",
+                topic -> 0,
                 store -> topology.changelogTopic(id, store),
                 opener::shared,
                 () -> null,

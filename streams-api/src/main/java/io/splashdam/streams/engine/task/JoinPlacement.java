@@ -1,0 +1,181 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
+import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.RowPartitioner;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.topology.Copartition;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Reachable;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.StoreSerdes;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.Windowed;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes sure that a repartitioning sends a key to the partition in which its partners of a join are (ADR 125).
+ *
+ * <p>A repartitioning hashes the whole key. It ignores the window if its records are joined with a windowed aggregation,
+ * because windows lie in the partition of their plain key. The records of other topics are checked against that hash.
+ */
+final class JoinPlacement {
+    private final ProcessorTopology topology;
+    private final DefaultSerdes serdes;
+    private final ToIntFunction<String> hashedPartitions;
+    private final Map<String, TopologyNode> nodes = new HashMap<>();
+
+    /** The topics with windowed keys that are joined with a windowed aggregation, directly or through each other. */
+    private final Set<String> meetingWindows;
+
+    /** @param hashedPartitions see {@link TaskBuilder.Environment} */
+    JoinPlacement(ProcessorTopology topology, DefaultSerdes serdes, ToIntFunction<String> hashedPartitions) {
+        this.topology = topology;
+        this.serdes = serdes;
+        this.hashedPartitions = hashedPartitions;
+        topology.subTopologies().forEach(part -> part.nodes().forEach(node -> nodes.put(node.name(), node)));
+        this.meetingWindows = topicsMeetingWindows();
+    }
+
+    /**
+     * Returns a sink with the partitioner that its joins need.
+     *
+     * @throws TopologyException if the keys also reach a store, whose entries and queries rely on the usual hash
+     */
+    SinkNode place(SinkNode sink) {
+        if (!meetingWindows.contains(sink.topic()) || !isHashed(sink.topic())) {
+            return sink;
+        }
+        int windowBytes = windowBytes(sink.keySerde());
+        if (windowBytes == 0) {
+            return sink.withPartitioner((RowPartitioner) (topic, row, partitions) -> {
+                expectPlainKey(sink, row);
+                return null;
+            });
+        }
+        topology.subTopologies().forEach(part -> expectNoStore(part, sink.topic()));
+        return sink.withPartitioner(new KeyPrefixPartitioner(windowBytes));
+    }
+
+    /** Returns the check for the records of a topic, or null if they are not joined with a repartitioning. */
+    @Nullable
+    PartitionCheck check(SourceNode source, String topic, boolean isStrict) {
+        boolean ignoresWindow = meetingWindows.contains(topic);
+        int windowBytes = ignoresWindow ? windowBytes(source.keySerde()) : 0;
+        if (topology.isRepartition(topic) || hasPartitioner(topic) || (ignoresWindow && windowBytes == 0)) {
+            return null;
+        }
+        for (Copartition join : topology.copartitions()) {
+            for (String other : join.topics()) {
+                if (join.topics().contains(topic) && isHashed(other)) {
+                    return new PartitionCheck(
+                            source.name(), join.operator(), hashedPartitions.applyAsInt(other), windowBytes, isStrict);
+                }
+            }
+        }
+        return null;
+    }
+
+    private boolean isHashed(String topic) {
+        return hashedPartitions.applyAsInt(topic) > 1 && !hasPartitioner(topic);
+    }
+
+    /** Returns true if a function chooses the partitions. It may, for example, copy a small table to all of them. */
+    private boolean hasPartitioner(String topic) {
+        return nodes.values().stream()
+                .anyMatch(node -> node instanceof SinkNode sink
+                        && sink.topic().equals(topic)
+                        && sink.partitioner() instanceof RowPartitioner);
+    }
+
+    private Set<String> topicsMeetingWindows() {
+        List<List<String>> topicsByJoin = new ArrayList<>();
+        List<String> direct = new ArrayList<>();
+        for (Set<String> inputs : topology.joinInputs()) {
+            // The search ends at an aggregation, because the keys before it have no windows.
+            Set<String> before = Reachable.from(inputs, name -> addsWindows(name) ? Stream.empty() : parentsOf(name));
+            List<String> topics = before.stream().flatMap(this::topicsOf).toList();
+            topicsByJoin.add(topics);
+            if (before.stream().anyMatch(this::addsWindows)) {
+                direct.addAll(topics);
+            }
+        }
+        return Reachable.from(
+                direct,
+                topic -> topicsByJoin.stream()
+                        .filter(topics -> topics.contains(topic))
+                        .flatMap(List::stream));
+    }
+
+    /** The stores of a join of two streams have windows too, but keep duplicates. */
+    private boolean addsWindows(String name) {
+        return nodes.get(name) instanceof ProcessorNode node
+                && !node.operator().isCustom()
+                && node.mayWrite(node.stores())
+                && node.stores().stream()
+                        .flatMap(store -> topology.storeSpec(store).stream())
+                        .anyMatch(store -> {
+                            StoreSerdes ofStore = topology.storeSerdes(store.name());
+                            return !ofStore.windows().isEmpty()
+                                    && !store.shape().retainsDuplicates()
+                                    && windowBytes(ofStore.key()) == 0;
+                        });
+    }
+
+    /** The serde does not show where the window begins, so the plain key cannot be hashed. */
+    private void expectPlainKey(SinkNode sink, Row row) {
+        if (row.key().get() instanceof Windowed) {
+            throw new OperatorFailure(
+                    sink.name(), row.origin(), refusal(sink, "has a serde that is not from WindowedSerdes"));
+        }
+    }
+
+    private void expectNoStore(SubTopology part, String topic) {
+        for (TopologyNode node : part.nodes()) {
+            if (node instanceof ProcessorNode processor
+                    && processor.mayWrite(part.storesByKey())
+                    && Reachable.from(node.parents(), this::parentsOf).stream()
+                            .flatMap(this::topicsOf)
+                            .anyMatch(topic::equals)) {
+                throw refusal(node, "stores these keys");
+            }
+        }
+    }
+
+    private TopologyException refusal(TopologyNode node, String reason) {
+        return new TopologyException(
+                "New windowed keys are joined with windows, which are partitioned by their plain key."
+                        + " The repartitioning cannot ignore the window, because " + topology.nodeLabel(node.name())
+                        + " "
+                        + reason
+                        + ", so most records would miss their partner. Give the repartitioning a StreamPartitioner"
+                        + " that hashes only the plain key, with Repartitioned or TableJoined");
+    }
+
+    private Stream<String> parentsOf(String name) {
+        TopologyNode node = nodes.get(name);
+        return node == null ? Stream.empty() : node.parents().stream();
+    }
+
+    private Stream<String> topicsOf(String name) {
+        return nodes.get(name) instanceof SourceNode source ? source.topics().stream() : Stream.empty();
+    }
+
+    private int windowBytes(@Nullable Serde<?> chosen) {
+        Serde<?> serde = chosen != null ? chosen : serdes.key();
+        return serde == null ? 0 : Codecs.windowBytes(serde);
+    }
+}
