@@ -7,6 +7,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
@@ -73,11 +74,21 @@ class JoinPlacementIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, stream", "MEMBER, stream", "EMBEDDED, foreignKey"})
+    @CsvSource({"EMBEDDED, table", "MEMBER, table", "EMBEDDED, lookup", "EMBEDDED, streams", "EMBEDDED, foreignKey"})
     void topicWithAnotherPartitionerIsRefused(Mode mode, String join) throws Exception {
         KafkaStreams app = rig.start(mode, builder -> {
-            if (join.equals("stream")) {
+            if (join.equals("table")) {
                 joinWithPlans(builder);
+            } else if (join.equals("lookup")) {
+                builder.<String, String>stream("plans")
+                        .mapValues(plan -> plan.trim())
+                        .join(regroupedOrders(builder).toTable(), BOTH);
+            } else if (join.equals("streams")) {
+                regroupedOrders(builder)
+                        .join(
+                                builder.<String, String>stream("plans"),
+                                BOTH,
+                                JoinWindows.ofTimeDifferenceWithNoGrace(MINUTE));
             } else {
                 builder.<String, String>table("orders")
                         .leftJoin(builder.<String, String>table("plans"), (shop, order) -> shop, BOTH)
@@ -120,6 +131,27 @@ class JoinPlacementIT {
                             Produced.streamPartitioner((topic, shop, plan, count) -> Optional.of(Set.of(0, 1, 2))));
             regroupedOrders(builder)
                     .leftJoin(builder.<String, String>table("keyed"), BOTH)
+                    .to("out");
+        });
+
+        assertAllJoined("order plan");
+    }
+
+    @Test
+    void heartbeatsInAllPartitionsCanBeFilteredOut() throws Exception {
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            rig.lines.write(new TopicPartition("orders", partition), "clock", "heartbeat", 80_000);
+        }
+
+        run(builder -> {
+            KStream<String, String> orders = builder.stream("orders");
+            orders.groupByKey().count();
+            orders.filter((shop, order) -> !order.equals("heartbeat"))
+                    .leftJoin(
+                            builder.<String, String>stream("plans")
+                                    .repartition()
+                                    .toTable(),
+                            BOTH)
                     .to("out");
         });
 

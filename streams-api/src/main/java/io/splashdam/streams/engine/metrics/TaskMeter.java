@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Shows other threads which operator of a task runs at the moment. They take samples, so that the task needs no clock
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Written by the thread that runs the task, without synchronization; see {@link OperatorMeter}.
  */
 public final class TaskMeter {
+    private static final Logger log = LoggerFactory.getLogger(TaskMeter.class);
     private static final int IDLE = -1;
 
     private final String id;
@@ -27,6 +30,7 @@ public final class TaskMeter {
     private volatile SerdeMeter serdes = SerdeMeter.ofCurrentThread();
     private volatile Waiting waiting = Waiting.NONE;
     private long stragglers;
+    private boolean hasMisplacedRecords;
 
     /** An index instead of a reference, because the garbage collector has to track each write of a reference. */
     private int running = IDLE;
@@ -77,6 +81,16 @@ public final class TaskMeter {
     /** Counts a record that is processed after one with a later logical time. */
     public void onStraggler() {
         stragglers++;
+    }
+
+    /** Warns about a record that is in the wrong partition for its join. */
+    public void onMisplacedRecord(String problem) {
+        hasMisplacedRecords = true;
+        log.warn("{}. With processing.order=arrival, such records miss their partners", problem);
+    }
+
+    public boolean hasMisplacedRecords() {
+        return hasMisplacedRecords;
     }
 
     /** Called by a thread that takes over the task. */

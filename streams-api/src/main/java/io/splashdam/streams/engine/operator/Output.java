@@ -29,7 +29,7 @@ public final class Output {
             boolean isGuarded,
             @Nullable Edge edge) {}
 
-    /** Changes or delays the records for one child. Only topologies with asynchronous calls have such edges. */
+    /** Checks, changes or delays the records for one child. Only asynchronous calls and some joins need such edges. */
     @FunctionalInterface
     public interface Edge {
         /** Returns the row that the child receives now, or null if the edge passes it to {@link #process} later. */

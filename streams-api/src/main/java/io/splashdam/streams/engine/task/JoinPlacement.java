@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -37,6 +38,10 @@ final class JoinPlacement {
     private final DefaultSerdes serdes;
     private final ToIntFunction<String> hashedPartitions;
     private final Map<String, TopologyNode> nodes = new HashMap<>();
+    private final List<Copartition> copartitions;
+
+    /** The joins, and all nodes before them. */
+    private final Set<String> leadingToJoins;
 
     /** The topics with windowed keys that are joined with a windowed aggregation, directly or through each other. */
     private final Set<String> meetingWindows;
@@ -47,6 +52,10 @@ final class JoinPlacement {
         this.serdes = serdes;
         this.hashedPartitions = hashedPartitions;
         topology.subTopologies().forEach(part -> part.nodes().forEach(node -> nodes.put(node.name(), node)));
+        this.copartitions = topology.copartitions();
+        List<String> joins = new ArrayList<>(topology.joinInputs().keySet());
+        topology.joinInputs().values().forEach(joins::addAll);
+        this.leadingToJoins = Reachable.from(joins, this::parentsOf);
         this.meetingWindows = topicsMeetingWindows();
     }
 
@@ -70,23 +79,42 @@ final class JoinPlacement {
         return sink.withPartitioner(new KeyPrefixPartitioner(windowBytes));
     }
 
-    /** Returns the check for the records of a topic, or null if they are not joined with a repartitioning. */
-    @Nullable
-    PartitionCheck check(SourceNode source, String topic, boolean isStrict) {
+    /**
+     * Returns the checks for the records that a node receives from a parent. Records are checked where they are first
+     * stored, held or looked up on their way to a join, so that a filter can remove others before.
+     */
+    List<PartitionCheck> checks(String parent, TopologyNode child) {
+        if (!keepsRecords(child.name()) || !leadingToJoins.contains(child.name())) {
+            return List.of();
+        }
+        List<PartitionCheck> checks = new ArrayList<>();
+        for (String name :
+                Reachable.from(List.of(parent), each -> keepsRecords(each) ? Stream.empty() : parentsOf(each))) {
+            if (nodes.get(name) instanceof SourceNode source) {
+                source.topics().forEach(topic -> check(source, topic).ifPresent(checks::add));
+            }
+        }
+        return checks;
+    }
+
+    private boolean keepsRecords(String name) {
+        return nodes.get(name) instanceof ProcessorNode node
+                && (!node.stores().isEmpty() || node.operator().isAsynchronous());
+    }
+
+    private Optional<PartitionCheck> check(SourceNode source, String topic) {
         boolean ignoresWindow = meetingWindows.contains(topic);
         int windowBytes = ignoresWindow ? windowBytes(source.keySerde()) : 0;
         if (topology.isRepartition(topic) || hasPartitioner(topic) || (ignoresWindow && windowBytes == 0)) {
-            return null;
+            return Optional.empty();
         }
-        for (Copartition join : topology.copartitions()) {
-            for (String other : join.topics()) {
-                if (join.topics().contains(topic) && isHashed(other)) {
-                    return new PartitionCheck(
-                            source.name(), join.operator(), hashedPartitions.applyAsInt(other), windowBytes, isStrict);
-                }
-            }
-        }
-        return null;
+        return copartitions.stream()
+                .filter(join -> join.topics().contains(topic))
+                .flatMap(join -> join.topics().stream()
+                        .filter(this::isHashed)
+                        .map(other -> new PartitionCheck(
+                                topic, join.operator(), hashedPartitions.applyAsInt(other), windowBytes)))
+                .findFirst();
     }
 
     private boolean isHashed(String topic) {
@@ -104,7 +132,7 @@ final class JoinPlacement {
     private Set<String> topicsMeetingWindows() {
         List<List<String>> topicsByJoin = new ArrayList<>();
         List<String> direct = new ArrayList<>();
-        for (Set<String> inputs : topology.joinInputs()) {
+        for (Set<String> inputs : topology.joinInputs().values()) {
             // The search ends at an aggregation, because the keys before it have no windows.
             Set<String> before = Reachable.from(inputs, name -> addsWindows(name) ? Stream.empty() : parentsOf(name));
             List<String> topics = before.stream().flatMap(this::topicsOf).toList();

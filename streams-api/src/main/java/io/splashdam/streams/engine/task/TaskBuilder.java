@@ -224,7 +224,26 @@ public final class TaskBuilder {
                                 operator,
                                 meter.of(topologyNode.name()),
                                 isGuarded,
-                                edge(parent, topologyNode)));
+                                checked(parent, topologyNode, edge(parent, topologyNode))));
+    }
+
+    private Output.@Nullable Edge checked(String parent, TopologyNode child, Output.@Nullable Edge next) {
+        List<PartitionCheck> checks = placement.checks(parent, child);
+        if (checks.isEmpty()) {
+            return next;
+        }
+        boolean isRefused = context.isOrderOfTime();
+        return row -> {
+            for (PartitionCheck check : checks) {
+                String problem = meter.hasMisplacedRecords() ? null : check.problem(row.origin());
+                if (problem != null && isRefused) {
+                    throw new OperatorFailure(child.name(), row.origin(), new TopologyException(problem));
+                } else if (problem != null) {
+                    meter.onMisplacedRecord(problem);
+                }
+            }
+            return next == null ? row : next.pass(row);
+        };
     }
 
     private Output.@Nullable Edge edge(String parent, TopologyNode child) {
@@ -275,7 +294,6 @@ public final class TaskBuilder {
                 meter,
                 processors,
                 node -> gate(stages.of(source.name()), stages.of(node)));
-        input.setPartitionCheck(placement.check(source, topic, context.isOrderOfTime()));
         if (callPaths.contains(source.name())) {
             input.giveIds(environment.topicId().apply(topicInLog(topic)), topology.isRepartition(topic));
         }

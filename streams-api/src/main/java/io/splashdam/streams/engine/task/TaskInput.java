@@ -88,8 +88,6 @@ public final class TaskInput {
 
     private boolean areIdsCarried;
 
-    private @Nullable PartitionCheck partitionCheck;
-
     /** A processor whose stream time waits for asynchronous calls or held records. */
     record Processor(String node, EventClock clock, Sequencer.Gate gate) {}
 
@@ -128,10 +126,6 @@ public final class TaskInput {
     void giveIds(String ofTopic, boolean isRepartition) {
         topicId = ofTopic;
         areIdsCarried = isRepartition;
-    }
-
-    void setPartitionCheck(@Nullable PartitionCheck check) {
-        partitionCheck = check;
     }
 
     /** Returns the largest timestamp of the records so far, or {@link TaskProgress#NONE}. */
@@ -328,9 +322,6 @@ public final class TaskInput {
             failure = null;
             reject(cause);
         } else {
-            if (partitionCheck != null) {
-                partitionCheck.check(raw.key(), origin);
-            }
             partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
             if (!processors.isEmpty()) {
                 advanceProcessors(row.timestampMs());

@@ -105,9 +105,9 @@ public final class ProcessorTopology {
         return graph().copartitions();
     }
 
-    /** Returns the names of the input nodes of each operator that joins by key. */
-    public Collection<Set<String>> joinInputs() {
-        return graph().joined().values();
+    /** Returns the names of the input nodes by the name of each operator that joins by key. */
+    public Map<String, Set<String>> joinInputs() {
+        return graph().joined();
     }
 
     /**

@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Async;
@@ -24,6 +25,7 @@ import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.Stores;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -138,11 +140,22 @@ final class RandomHolds {
         long endMs = 1_000_000;
         for (String topic : pipeline.inputs().keySet()) {
             for (int number = 0; number < partitions; number++) {
-                input.add(new SourceRecord(new TopicPartition(topic, number), endMs, Message.of(endMs, END, END)));
+                input.add(new SourceRecord(
+                        new TopicPartition(topic, number), endMs, Message.of(endMs, lastKey(number), END)));
             }
         }
         input.sort(pipeline.orderOfPositions());
         return new Scenario(pipeline, input, isLive, switchesToArrival, expected);
+    }
+
+    /** A join refuses a key that belongs to another partition. */
+    private String lastKey(int partition) {
+        for (int i = 0; ; i++) {
+            byte[] key = (END + i).getBytes(StandardCharsets.UTF_8);
+            if (PartitionHash.partition(key, 0, key.length, partitions) == partition) {
+                return END + i;
+            }
+        }
     }
 
     private Chain chain(boolean mayChangeApplication) {
@@ -169,7 +182,7 @@ final class RandomHolds {
         return new Chain(
                 left.stream()
                         .outerJoin(right.stream(), Values::combine, windows)
-                        .filter((key, value) -> !key.equals(END)),
+                        .filter((key, value) -> !key.startsWith(END)),
                 input -> PlainLoops.join(
                         left.records().apply(input), right.records().apply(input), differenceMs, true));
     }
