@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** One sub-topology, its partitions shared by threads, each of which commits alone. */
 class PartitionThreadsIT {
     private static final int PARTITIONS = 3;
+
+    /** The default partitioner puts each key into the partition of its index. */
+    private static final List<String> KEYS = List.of("f", "a", "b");
 
     @TempDir
     Path temp;
@@ -50,7 +54,7 @@ class PartitionThreadsIT {
         for (int partition = 0; partition < PARTITIONS; partition++) {
             BatchBuilder batch = new BatchBuilder();
             batch.begin(ByteBuffer.allocate(1024));
-            batch.append(5L, ("k" + partition).getBytes(StandardCharsets.UTF_8), new byte[] {'v'});
+            batch.append(5L, KEYS.get(partition).getBytes(StandardCharsets.UTF_8), new byte[] {'v'});
             Broker.of(splashdam).client().append("keyed", partition, batch.build());
         }
     }
@@ -83,7 +87,7 @@ class PartitionThreadsIT {
                 app.start();
 
                 assertThat(app.awaitCaughtUp(Duration.ofSeconds(20))).isTrue();
-                assertThat(joined).containsExactlyInAnyOrder("k0", "k1", "k2");
+                assertThat(joined).containsExactlyInAnyOrderElementsOf(KEYS);
             }
         }
     }
@@ -107,11 +111,11 @@ class PartitionThreadsIT {
                     assertThat(app.await(State.RUNNING, Duration.ofSeconds(20))).isTrue();
                     await().atMost(Duration.ofSeconds(20))
                             .untilAsserted(() -> assertThat(all(app))
-                                    .isEqualTo(Map.of("k0", expected, "k1", expected, "k2", expected)));
+                                    .isEqualTo(Map.of("f", expected, "a", expected, "b", expected)));
                 }
                 assertThat(threads).hasSize(Math.min(count, PARTITIONS));
                 assertThat(new Lines(Broker.of(splashdam).client()).readCounts("counted"))
-                        .isEqualTo(Map.of("k0", expected, "k1", expected, "k2", expected));
+                        .isEqualTo(Map.of("f", expected, "a", expected, "b", expected));
             }
         }
     }
