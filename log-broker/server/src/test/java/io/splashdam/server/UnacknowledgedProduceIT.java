@@ -19,6 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UnacknowledgedProduceIT {
     private static final int RECORDS = 500;
 
+    /** The last requests of these producers arrive together with the end of their connection. */
+    private static final int SHORT_PRODUCERS = 40;
+
+    private static final int SHORT_RECORDS = 10;
+
     @ParameterizedTest
     @CsvSource({"PLAINTEXT, TLSv1.3", "SSL, TLSv1.3", "SSL, TLSv1.2"})
     void requestsThatWaitForMemoryAreAppended(String protocol, String version, @TempDir Path directory)
@@ -33,16 +38,23 @@ class UnacknowledgedProduceIT {
             config.putAll(
                     Map.of("security.protocol", protocol, "acks", "0", "batch.size", 0, "enable.metrics.push", false));
 
-            try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
-                for (int i = 0; i < RECORDS; i++) {
-                    producer.send(new ProducerRecord<>("zero", "x".repeat(20_000)));
-                }
+            sendAndClose(config, RECORDS);
+            for (int i = 0; i < SHORT_PRODUCERS; i++) {
+                sendAndClose(config, SHORT_RECORDS);
             }
 
             await().atMost(Duration.ofSeconds(30))
                     .pollInterval(Duration.ofMillis(5))
                     .untilAsserted(() -> assertThat(secured.broker().client().endOffset("zero", 0))
-                            .isEqualTo(RECORDS));
+                            .isEqualTo(RECORDS + SHORT_PRODUCERS * SHORT_RECORDS));
+        }
+    }
+
+    private static void sendAndClose(Map<String, Object> config, int records) {
+        try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            for (int i = 0; i < records; i++) {
+                producer.send(new ProducerRecord<>("zero", "x".repeat(20_000)));
+            }
         }
     }
 }

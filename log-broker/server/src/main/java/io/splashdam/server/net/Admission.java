@@ -110,10 +110,6 @@ final class Admission {
         share.heap().awaitSpareRoom(onMemory);
     }
 
-    boolean isPostponed() {
-        return isPostponed;
-    }
-
     void awaitFrameMemory(int bytes) {
         isWaiting = true;
         share.requests().await(bytes, onMemory);

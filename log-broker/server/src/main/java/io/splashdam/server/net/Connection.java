@@ -139,7 +139,7 @@ public final class Connection {
 
     /** Closes the connection at once and logs the reason. Responses that have not been written are dropped. */
     public void close(String reason) {
-        boolean isNews = channel.isOpen() && !isClosing;
+        boolean isNews = !isClosing && (channel.isOpen() || hasWaitingFrames());
         isClosing = true;
         if (isNews) {
             socketListener.log().warn("closing connection " + peer + ": " + reason);
@@ -277,12 +277,9 @@ public final class Connection {
         }
     }
 
+    /** Returns whether bytes have been received that are still to be processed. */
     boolean hasWaitingFrames() {
-        return isWaitingForHeap() || assembler.readAheadBytes() > 0;
-    }
-
-    boolean isWaitingForHeap() {
-        return admission.isPostponed();
+        return !isDraining && assembler.hasUnprocessedBytes();
     }
 
     void closed() {

@@ -160,6 +160,11 @@ final class FrameAssembler {
         return chunk != null || isInsideFrame();
     }
 
+    /** Returns whether {@link #next} may return a frame even if nothing more is received. */
+    boolean hasUnprocessedBytes() {
+        return chunk != null || (frame != null && frame.writerIndex() == length);
+    }
+
     /** Returns whether memory is reserved for an incomplete frame. */
     boolean holdsMemory() {
         return frame != null;

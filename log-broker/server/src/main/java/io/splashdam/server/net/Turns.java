@@ -19,10 +19,10 @@ public final class Turns {
     /** How much work is still done for a connection that has closed. */
     private static final long MAX_WORK_AFTER_CLOSE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A connection that has closed waits for heap for this many checks in all. */
-    private static final int MAX_HEAP_CHECKS = 100;
+    /** The frames of a connection that has closed wait for this many checks in all, whatever they wait for. */
+    private static final int MAX_FRAME_CHECKS = 100;
 
-    private static final long HEAP_CHECK_MS = 100;
+    private static final long FRAME_CHECK_MS = 100;
 
     private final Connection connection;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>(1);
@@ -30,7 +30,7 @@ public final class Turns {
     private int depth;
     private long startNs;
     private long workAfterCloseNs;
-    private int heapChecks;
+    private int frameChecks;
     private boolean isCancelled;
 
     /** Ends a connection whose socket has closed, when there are no more tasks. */
@@ -136,15 +136,15 @@ public final class Turns {
     /** Runs {@code ending} after the waiting tasks and frames, or at once if they need too much memory or time. */
     void afterTasks(Runnable ending) {
         boolean isTooMuch = queue.size() > MAX_CLOSED_WAITING || workAfterCloseNs > MAX_WORK_AFTER_CLOSE_NS;
-        boolean needsHeap = connection.isWaitingForHeap() && heapChecks < MAX_HEAP_CHECKS;
-        if ((tasks.isEmpty() && !needsHeap) || isTooMuch || !connection.mayFinishWork()) {
+        boolean awaitsFrames = connection.hasWaitingFrames() && frameChecks < MAX_FRAME_CHECKS;
+        if ((tasks.isEmpty() && !awaitsFrames) || isTooMuch || !connection.mayFinishWork()) {
             if (!tasks.isEmpty() || connection.hasWaitingFrames()) {
                 connection.onRequestsDropped();
             }
             ending.run();
         } else if (tasks.isEmpty()) {
-            heapChecks++;
-            queue.waitOutside(() -> afterTasks(ending), HEAP_CHECK_MS);
+            frameChecks++;
+            queue.waitOutside(() -> afterTasks(ending), FRAME_CHECK_MS);
         } else {
             last = ending;
         }

@@ -166,6 +166,20 @@ class ClientShareTest {
     }
 
     @Test
+    void receivedWritesOfAPausedConnectionSurviveAReset() throws IOException {
+        Frames producer = connect('a').send(new byte[] {'s'}, PRODUCE);
+        producer.receive();
+        producer.socket().setSoLinger(true, 0);
+        producer.close();
+        connect('b').send(new byte[1]).receive();
+
+        paused.resume();
+
+        await().pollInterval(Duration.ofMillis(5)).until(() -> written.size() == 1);
+    }
+
+    /** The connection is never resumed, so its write waits in vain for ten seconds. */
+    @Test
     void writesThatAResetDropsAreLogged() throws IOException {
         assumeTrue(Epoll.isAvailable(), "NIO notices a reset only while it reads");
         var logger = (Logger) LoggerFactory.getLogger("io.splashdam.server.net");
@@ -180,7 +194,7 @@ class ClientShareTest {
 
             producer.close();
 
-            await().pollInterval(Duration.ofMillis(5)).until(() -> used().get("logged-in connections") == 0);
+            await().atMost(Duration.ofSeconds(60)).until(() -> used().get("logged-in connections") == 0);
             assertThat(lines.list).anyMatch(line -> line.getFormattedMessage().contains("acks=0 are lost"));
         } finally {
             logger.detachAppender(lines);
