@@ -26,6 +26,9 @@ public final class Connection {
 
     private static final long LINGER_MS = 1_000;
 
+    /** One read may be due already when reading is stopped. Epoll continues beyond that only after a reset. */
+    private static final int MAX_UNWANTED_READS = 2;
+
     private final Channel channel;
     private final SocketListener socketListener;
     private final ListenerSettings settings;
@@ -54,6 +57,9 @@ public final class Connection {
 
     /** The share in which that frame is reserved. A login changes the share of the following ones. */
     private ClientShare frameShare;
+
+    /** How often the socket has been read since reading was stopped. */
+    private int unwantedReads;
 
     private boolean isReading;
     private boolean isAdvancing;
@@ -248,8 +254,22 @@ public final class Connection {
     // ---- Called by the pipeline, on the event loop
 
     void received(ByteBuf bytes) {
+        if (!isReading && !channel.config().isAutoRead()) {
+            unwantedReads++;
+        }
         isReading = true;
-        assembler.received(bytes);
+        if (unwantedReads > MAX_UNWANTED_READS
+                && (isAwaitingLogin() || !admission.share().mayReadAhead())) {
+            bytes.release();
+            close("its client has reset it while too many requests wait. Records with acks=0 are lost; use acks=all");
+            return;
+        }
+        try {
+            assembler.received(bytes);
+        } catch (OutOfMemoryError noDirectMemory) {
+            bytes.release();
+            fail(noDirectMemory);
+        }
         advance();
     }
 
@@ -403,6 +423,7 @@ public final class Connection {
      * #advance} had to stop.
      */
     private void updateReading() {
+        admission.countReadAhead(assembler.readAheadBytes());
         String violation = assembler.violation();
         if (isDraining && responses.isEmpty()) {
             if (isLingering) {
@@ -414,8 +435,9 @@ public final class Connection {
         } else if (violation != null) {
             close(violation);
         } else {
-            admission.countReadAhead(assembler.readAheadBytes());
-            channel.config().setAutoRead(channel.isOpen() && !admission.isWaiting() && canProcess());
+            boolean wantsMore = channel.isOpen() && !admission.isWaiting() && canProcess();
+            unwantedReads = wantsMore ? 0 : unwantedReads;
+            channel.config().setAutoRead(wantsMore);
         }
     }
 

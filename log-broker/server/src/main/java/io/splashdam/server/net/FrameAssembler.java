@@ -309,11 +309,18 @@ final class FrameAssembler {
         }
     }
 
-    /** Joins two chunks. Needed only in the rare case that the socket was read once more after reading had stopped. */
+    /**
+     * Appends bytes that have arrived after reading had stopped. A new chunk has a quarter to spare, because thousands of
+     * reads can follow a reset. The old chunk cannot grow, because frames may be slices of it.
+     */
     private static ByteBuf joined(ByteBuf before, ByteBuf bytes) {
-        ByteBuf both = Buffers.pool().directBuffer(before.readableBytes() + bytes.readableBytes());
-        both.writeBytes(before).writeBytes(bytes);
-        before.release();
+        ByteBuf both = before;
+        if (before.writableBytes() < bytes.readableBytes()) {
+            int neededBytes = before.readableBytes() + bytes.readableBytes();
+            both = Buffers.pool().directBuffer(neededBytes + neededBytes / 4).writeBytes(before);
+            before.release();
+        }
+        both.writeBytes(bytes);
         bytes.release();
         return both;
     }

@@ -15,9 +15,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
@@ -46,7 +48,7 @@ class ClientShareTest {
             128,
             8 * MIB,
             0,
-            new ListenerSettings.Sockets(64, 4096, -1));
+            new ListenerSettings.Sockets(64, 4096, MIB));
 
     private final SharedLimits limits = new SharedLimits(SETTINGS, 4 * MIB);
     private final AtomicInteger worked = new AtomicInteger();
@@ -55,6 +57,7 @@ class ClientShareTest {
     private final SocketListener listener = SocketListener.start("127.0.0.1", 0, SETTINGS, limits, new Handler());
     private final List<Frames> peers = new ArrayList<>();
     private volatile Connection paused;
+    private volatile Runnable afterClose = () -> {};
 
     ClientShareTest() throws IOException {}
 
@@ -201,6 +204,35 @@ class ClientShareTest {
         }
     }
 
+    /** Epoll reads a socket that has been reset even if reading has been stopped. */
+    @Test
+    void resetsDoNotMoveWholeSocketBuffersIntoMemory() throws IOException {
+        assumeTrue(Epoll.isAvailable(), "NIO notices a reset only while it reads");
+        List<Connection> connections = new ArrayList<>();
+        for (int i = 0; i < 64; i++) {
+            Frames eve = connect('e');
+            eve.send(new byte[] {'s'}).receive();
+            connections.add(paused);
+            eve.send(new byte[400_000]).socket().setSoLinger(true, 0);
+        }
+        ClientShare share = limits.join("User:" + (int) 'e');
+        List<Long> readAheadBytes = new CopyOnWriteArrayList<>();
+        afterClose = () -> readAheadBytes.add(share.readAheadBytes().get());
+        var allAreReset = new CompletableFuture<Void>();
+        paused.execute(allAreReset::join);
+
+        for (Frames eve : peers) {
+            eve.close();
+        }
+        allAreReset.complete(null);
+
+        await().until(() -> connections.stream().noneMatch(Connection::isOpen));
+        connections.forEach(Connection::resume);
+        limits.leave(share);
+        await().until(() -> readAheadBytes.size() == 64);
+        assertThat(Collections.max(readAheadBytes)).isLessThan(9L * MIB);
+    }
+
     private Frames fillHeap() throws IOException {
         Frames holder = connect('a').send(new byte[] {'h'});
         await().pollInterval(Duration.ofMillis(5)).until(() -> worked.get() == 1);
@@ -309,6 +341,8 @@ class ClientShareTest {
         public void onOpen(Connection connection) {}
 
         @Override
-        public void onClose(Connection connection) {}
+        public void onClose(Connection connection) {
+            afterClose.run();
+        }
     }
 }
