@@ -12,26 +12,33 @@ import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Windowed;
+import io.splashdam.streams.processor.api.ContextualFixedKeyProcessor;
+import io.splashdam.streams.processor.api.FixedKeyProcessorContext;
+import io.splashdam.streams.processor.api.FixedKeyRecord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks the times that are committed with the offsets while a record is held (ADRs 123 and 124). */
+/** Checks the times that are committed with the offsets while a record is held (ADRs 123, 124 and 126). */
 class CommittedTimesIT {
     private Rig rig;
+    private boolean isScaledOut;
 
     @BeforeEach
     void open(@TempDir Path temp) {
-        rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"));
+        // With this delay, all threads get a task in the first assignment.
+        rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "500"));
         rig.create("payments", "released");
+        List.of(100, 200, 300).forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
     }
 
     @AfterEach
@@ -39,38 +46,50 @@ class CommittedTimesIT {
         rig.close();
     }
 
-    /**
-     * The earlier topology has committed no hold for a new repartition topic. If the postponed time moved with the store,
-     * it would close the window of the held record.
-     */
-    @ParameterizedTest
-    @CsvSource({"EMBEDDED, true", "MEMBER, false"})
-    void heldRecordReachesAWindowThatHasMovedToAnotherTask(Mode mode, boolean wasRepartitioned) throws Exception {
-        List.of(100, 200, 300).forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
-        Duration delay = Duration.ofSeconds(3);
-        try (KafkaStreams app = rig.start(mode, builder -> finalResults(delayed(builder, delay), wasRepartitioned))) {
-            Rig.catchUp(app);
-        }
+    @Test
+    void heldRecordReachesItsWindowAfterAChangeOfTheExchange() throws Exception {
+        scaleOut(builder -> finalResults(held(builder.stream("in")).repartition()));
 
-        rig.start(mode, builder -> finalResults(delayed(builder, delay), !wasRepartitioned));
+        assertWindows("100", "200");
+    }
+
+    @Test
+    void timeOfAnotherWriterOfTheTopicDoesNotEndTheHold() throws Exception {
+        scaleOut(builder -> {
+            KStream<String, String> orders = builder.stream("in");
+            delayed(orders.filter((key, order) -> false), Duration.ZERO).to("released");
+            held(orders.repartition()).to("released");
+            finalResults(builder.stream("released"));
+        });
+
+        assertWindows("100", "200");
+    }
+
+    /** The time that the hold has postponed does not move with the store, so the next record closes the windows. */
+    @Test
+    void heldRecordReachesItsWindowBehindANewRepartitioning() throws Exception {
+        scaleOut(builder -> {
+            KStream<String, String> orders = held(builder.stream("in"));
+            orders.to("released");
+            finalResults(isScaledOut ? orders.repartition() : orders);
+        });
         Rig.eventually(() -> assertThat(rig.lines.values("released")).contains("100"));
         rig.lines.writeByKey("in", "k", "400", 400);
 
-        Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("100", "200", "300"));
+        assertWindows("100", "200", "300");
     }
 
     /** The data of {@code ReleasedDataIT} lacks these entries. Another name would lose them in an upgrade. */
     @Test
     void entriesHaveTheNamesOfTheFirstRelease() throws Exception {
-        List.of(100, 200, 300).forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
         rig.lines.writeByKey("payments", "k", "payment", 100);
 
         rig.start(
                 Mode.MEMBER,
                 builder -> {
                     KStream<String, String> orders =
-                            delayed(builder, Duration.ofDays(1)).repartition();
-                    finalResults(orders, false);
+                            delayed(builder.stream("in"), Duration.ofDays(1)).repartition();
+                    finalResults(orders);
                     join(orders, builder.stream("payments"));
                 },
                 "exchange",
@@ -84,19 +103,57 @@ class CommittedTimesIT {
                 .contains("#held", hashed("final postponed"), hashed("paid joined")));
     }
 
+    /** Processes the orders with {@code exchange=local}, and continues with a thread for each task. */
+    private void scaleOut(Consumer<StreamsBuilder> topology) throws InterruptedException {
+        try (KafkaStreams app = rig.start(Mode.EMBEDDED, topology)) {
+            Rig.catchUp(app);
+        }
+        isScaledOut = true;
+        rig.start(Mode.MEMBER, topology, "exchange", "packed", "num.stream.threads", 3);
+    }
+
+    private KStream<String, String> held(KStream<String, String> orders) {
+        return delayed(orders, Duration.ofSeconds(2)).processValues(() -> new SlowStart(isScaledOut ? 2_000 : 0));
+    }
+
+    private void assertWindows(String... expected) {
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly(expected));
+    }
+
+    /** Delays the first commit of its task, as a restore does. */
+    private static final class SlowStart extends ContextualFixedKeyProcessor<String, String, String> {
+        private final long delayMs;
+
+        SlowStart(long delayMs) {
+            this.delayMs = delayMs;
+        }
+
+        @Override
+        public void init(FixedKeyProcessorContext<String, String> context) {
+            super.init(context);
+            new CompletableFuture<>()
+                    .completeOnTimeout(this, delayMs, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+
+        @Override
+        public void process(FixedKeyRecord<String, String> record) {
+            context().forward(record);
+        }
+    }
+
     private static String hashed(String name) {
         return "~" + Integer.toUnsignedString(name.hashCode(), 36);
     }
 
     /** Delays only the first record. */
-    private static KStream<String, String> delayed(StreamsBuilder builder, Duration delay) {
-        return builder.<String, String>stream("in")
-                .delayUntil((key, order) -> order.equals("100") ? Instant.now().plus(delay) : Instant.EPOCH);
+    private static KStream<String, String> delayed(KStream<String, String> orders, Duration delay) {
+        return orders.delayUntil(
+                (key, order) -> order.equals("100") ? Instant.now().plus(delay) : Instant.EPOCH);
     }
 
-    private static void finalResults(KStream<String, String> orders, boolean isRepartitioned) {
-        orders.to("released");
-        windows(isRepartitioned ? orders.repartition() : orders, "final", EmitStrategy.onWindowClose())
+    private static void finalResults(KStream<String, String> orders) {
+        windows(orders, "final", EmitStrategy.onWindowClose())
                 .toStream((window, order) -> window.key())
                 .to("out");
     }

@@ -6,6 +6,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
@@ -147,7 +148,7 @@ class OrderFaultsIT {
         });
 
         Rig.eventually(() -> assertThat(heldMs(MID)).containsExactly(nowMs));
-        Rig.eventually(() -> assertThat(heldMs(MID)).isEmpty());
+        Rig.eventually(() -> assertThat(heldMs(MID)).containsExactly(HeldTimes.NOTHING));
     }
 
     private List<Long> heldMs(TopicPartition partition) {

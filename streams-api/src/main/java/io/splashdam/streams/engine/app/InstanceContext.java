@@ -127,10 +127,11 @@ public record InstanceContext(
         return Objects.requireNonNullElseGet(chosenExchange.get(), () -> settings.exchange(logClient));
     }
 
-    /** Returns false before the start if the exchange is that of the last run. */
-    boolean isKnownToBeLocal() {
-        return exchange() == ExchangeMode.LOCAL
-                && (chosenExchange.get() != null || settings.exchange().isPresent());
+    /** Describes the application for the plans of others. Before its start, the exchange of its last run is unknown. */
+    private OrderPlan.Application asMember(ProcessorTopology topology) {
+        return chosenExchange.get() != null || settings.exchange().isPresent()
+                ? new OrderPlan.Application(applicationId(), topology, exchange() == ExchangeMode.LOCAL)
+                : new OrderPlan.Application(applicationId(), topology);
     }
 
     /** Returns true if a pipeline runs the application, and therefore its connectors. */
@@ -156,10 +157,7 @@ public record InstanceContext(
             AppSettings others = other.context().settings();
             if (others.keepsOrder(other.context().exchange(), other.topology())) {
                 all.put(
-                        new OrderPlan.Application(
-                                others.applicationId(),
-                                FoundSources.soFar(other.topology(), others, logClient::topics),
-                                other.context().isKnownToBeLocal()),
+                        other.context().asMember(FoundSources.soFar(other.topology(), others, logClient::topics)),
                         others);
             }
         }

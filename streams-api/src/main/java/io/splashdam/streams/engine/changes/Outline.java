@@ -115,6 +115,7 @@ record Outline(String id, StoreDefinition recorded) {
                 id,
                 ProcessorTopology.outline(parts, list("repartitions")),
                 Boolean.parseBoolean(recorded.get("local")),
+                false,
                 taskCounts);
     }
 

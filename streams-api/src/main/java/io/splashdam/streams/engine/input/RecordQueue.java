@@ -264,8 +264,8 @@ public final class RecordQueue {
             knownRound = round + 1;
         }
         for (Lane lane : lanes.all()) {
-            if (lane.needsPromises()) {
-                Promise promise = byWriter.getOrDefault(lane.writer(), Promise.ofProducers(round));
+            Promise promise = byWriter.getOrDefault(lane.writer(), Promise.ofProducers(round));
+            if (lane.needsPromises() && promise.round() > 0) {
                 lane.clock().add(endOffset, order.hasLogicalTime(lane.writer()) ? promise.withoutPosition() : promise);
             }
         }

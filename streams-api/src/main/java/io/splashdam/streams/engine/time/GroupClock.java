@@ -185,11 +185,10 @@ public final class GroupClock {
         }
         Map<Long, WriterTime> committed = inputs.get(0).outputTimes();
         boolean isDue = Math.abs(nowMs - committedAtMs) >= IDLE_INTERVAL_MS;
-        Map<Long, WriterTime> times = times();
-        return outputs.stream().anyMatch(output -> {
-            WriterTime before = committed.getOrDefault(output.key, WriterTime.UNKNOWN);
-            WriterTime now = times.getOrDefault(output.key, WriterTime.UNKNOWN);
-            return !now.equals(before) && (isDue || !before.isIdle() || !now.isIdle());
+        return times().entrySet().stream().anyMatch(output -> {
+            WriterTime before = committed.get(output.getKey());
+            WriterTime now = output.getValue();
+            return before == null || (!now.equals(before) && (isDue || !before.isIdle() || !now.isIdle()));
         });
     }
 
@@ -232,7 +231,6 @@ public final class GroupClock {
                             output.sink.heldMs()),
                     WriterTime::and);
         }
-        times.values().removeIf(WriterTime.UNKNOWN::equals);
         return times;
     }
 

@@ -48,17 +48,22 @@ public final class OrderPlan {
      * An application of the pipeline. Its sources have the topics of their patterns, and the default extractor.
      *
      * @param isLocal true if it is known to have {@code exchange=local}
+     * @param isPlanKnown false if it is started separately, or if the exchange of its repartitionings is only assumed
      * @param taskCounts by sub-topology; empty if they follow from the topology
      */
     public record Application(
-            String id, ProcessorTopology topology, boolean isLocal, Map<Integer, Integer> taskCounts) {
+            String id,
+            ProcessorTopology topology,
+            boolean isLocal,
+            boolean isPlanKnown,
+            Map<Integer, Integer> taskCounts) {
         public Application(String id, ProcessorTopology topology, boolean isLocal) {
-            this(id, topology, isLocal, Map.of());
+            this(id, topology, isLocal, true, Map.of());
         }
 
         /** Creates an application whose exchange is unknown. */
         public Application(String id, ProcessorTopology topology) {
-            this(id, topology, false);
+            this(id, topology, false, topology.repartitions().isEmpty(), Map.of());
         }
 
         /** Returns true if the application is started separately, so that its operators are unknown. */

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * Derives the frontiers of writers from what they have committed. A writer sends no messages for that, and one that has
- * nothing to do need not run.
+ * nothing to do need not run, except to commit its first time for a topic.
  *
  * <p>A task promises the position of the last record that it has committed. If it has committed all records of its
  * inputs, it also promises what their writers promise. Producers outside of the pipeline promise everything.
@@ -88,8 +89,48 @@ public final class UpstreamProgress {
         tasks.clear();
     }
 
-    /** Returns what the tasks that write a topic promise its reader, by {@link Part#writer}. The name is that in the log. */
+    /**
+     * Returns what the tasks that write a topic promise a reader that merges them, by {@link Part#writer}. A task that has
+     * yet to commit its time for the topic has {@link Promise#NONE} (ADR 126).
+     *
+     * @param topic the name in the log
+     */
     public Map<Long, Promise> promises(String topic, Part reader) {
+        Map<Long, Promise> promises = derivePromises(topic, reader);
+        for (Part writer : graph.writersBefore(topic, reader)) {
+            tasksWithoutTime(writer, topic).forEach(number -> promises.put(writer.writer(number), Promise.NONE));
+        }
+        return promises;
+    }
+
+    /** An earlier topology or exchange has committed no time for a new topic, although its tasks may still hold records. */
+    private IntStream tasksWithoutTime(Part writer, String topic) {
+        if (!writer.application().isPlanKnown() || ownUpstream(writer).noneMatch(plan::limitsTime)) {
+            return IntStream.empty();
+        }
+        // Tasks that exchange records in memory commit their times together.
+        Stream<Part> before = graph.repartitionedInto(writer).stream().filter(part -> !part.equals(writer));
+        if (writer.application().isLocal()
+                && committedTimes(before, topic).findAny().isPresent()) {
+            return IntStream.empty();
+        }
+        List<Task> ofWriter = tasksOf(writer);
+        return IntStream.range(0, ofWriter.size())
+                .filter(number -> !ofWriter.get(number).times.containsKey(WriterTime.key(topic)));
+    }
+
+    /** Returns the parts that may commit the times of a writer. Behind an exchange in memory, a task has no offsets of its own. */
+    private Stream<Part> ownUpstream(Part writer) {
+        return graph.upstream(writer).stream().filter(part -> part.application().equals(writer.application()));
+    }
+
+    private Stream<WriterTime> committedTimes(Stream<Part> parts, String topic) {
+        return parts.flatMap(part -> inputsOf(part).stream())
+                .flatMap(input ->
+                        Stream.ofNullable(committed(input).state.times().get(WriterTime.key(topic))));
+    }
+
+    private Map<Long, Promise> derivePromises(String topic, Part reader) {
         Map<Long, Promise> promises = new HashMap<>();
         for (Part writer : graph.writersBefore(topic, reader)) {
             List<Part> cycle = graph.cycle(writer);
@@ -97,15 +138,8 @@ public final class UpstreamProgress {
             Promise ofCycle = all(cycle.stream()
                     .filter(any -> graph.isInCycle(writer) && !cycle.contains(reader))
                     .flatMap(member -> tasksOf(member).stream().map(Task::promise)));
-            // Behind an exchange in memory, a task has no offsets. The tasks before it commit its holds.
-            long heldMs = graph.upstream(writer).stream()
-                    .filter(part -> part.application().equals(writer.application()))
-                    .flatMap(part -> inputsOf(part).stream())
-                    .mapToLong(input -> committed(input)
-                            .state
-                            .times()
-                            .getOrDefault(WriterTime.key(topic), WriterTime.UNKNOWN)
-                            .heldMs())
+            long heldMs = committedTimes(ownUpstream(writer), topic)
+                    .mapToLong(WriterTime::heldMs)
                     .reduce(HeldTimes.NOTHING, Math::min);
             List<Task> ofWriter = tasksOf(writer);
             for (int number = 0; number < ofWriter.size(); number++) {
@@ -147,7 +181,7 @@ public final class UpstreamProgress {
         }
         Map<String, Promise> ofWriters = new HashMap<>();
         for (String topic : part.inputs()) {
-            Promise common = promises(topic, part).values().stream()
+            Promise common = derivePromises(topic, part).values().stream()
                     .reduce(Promise::and)
                     .orElse(Promise.ofProducers(round.number));
             ofWriters.put(topic, part.extractsTimestamps(topic) ? common.withoutPosition() : common);

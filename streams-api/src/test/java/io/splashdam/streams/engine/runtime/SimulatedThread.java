@@ -190,7 +190,9 @@ public final class SimulatedThread {
 
     public static OrderPlan order(String id, ExchangeMode exchange, Map<String, ProcessorTopology> pipeline) {
         List<OrderPlan.Application> all = pipeline.entrySet().stream()
-                .map(each -> new OrderPlan.Application(each.getKey(), each.getValue()))
+                .map(each -> each.getKey().equals(id)
+                        ? new OrderPlan.Application(id, each.getValue(), exchange == ExchangeMode.LOCAL)
+                        : new OrderPlan.Application(each.getKey(), each.getValue()))
                 .toList();
         return new OrderPlan(id, exchange == ExchangeMode.LOCAL, all);
     }
