@@ -10,6 +10,7 @@ import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.api.ContextualFixedKeyProcessor;
@@ -77,6 +78,20 @@ class CommittedTimesIT {
         rig.lines.writeByKey("in", "k", "400", 400);
 
         assertWindows("100", "200", "300");
+    }
+
+    /** The second task reads only from memory, so it has no offset with which to commit its time. */
+    @Test
+    void readerDoesNotWaitForATaskWithoutOffsets() {
+        rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> orders = builder.stream("in");
+            KStream<String, String> none = orders.filter((key, order) -> false);
+            delayed(orders.merge(none.repartition(Repartitioned.numberOfPartitions(2))), Duration.ZERO)
+                    .to("released");
+            finalResults(builder.stream("released"));
+        });
+
+        assertWindows("100", "200");
     }
 
     /** The data of {@code ReleasedDataIT} lacks these entries. Another name would lose them in an upgrade. */

@@ -109,9 +109,11 @@ public final class UpstreamProgress {
             return IntStream.empty();
         }
         // Tasks that exchange records in memory commit their times together.
-        Stream<Part> before = graph.repartitionedInto(writer).stream().filter(part -> !part.equals(writer));
-        if (writer.application().isLocal()
-                && committedTimes(before, topic).findAny().isPresent()) {
+        boolean readsMemory = !writer.inputs().stream().allMatch(writer.application()::readsFromLog);
+        if (readsMemory
+                && committedTimes(graph.repartitionedInto(writer).stream(), topic)
+                        .findAny()
+                        .isPresent()) {
             return IntStream.empty();
         }
         List<Task> ofWriter = tasksOf(writer);
