@@ -16,6 +16,7 @@
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
 

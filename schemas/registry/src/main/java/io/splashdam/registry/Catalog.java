@@ -2,18 +2,15 @@ package io.splashdam.registry;
 
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.Owner;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PVector;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePVector;
 
 /** Holds all subjects, schemas and settings. Only {@link #replay} changes it, and only before its {@link Replica} shares it. */
 final class Catalog {
@@ -27,14 +24,14 @@ final class Catalog {
     private static final int SUBJECT_BYTES = 350;
 
     private final Budget.Ledger memory;
-    private final NavigableMap<String, NavigableMap<Integer, Version>> subjects = new TreeMap<>();
-    private final Map<Integer, Shared> schemas = new HashMap<>();
-    private final Map<String, Settings> settings = new HashMap<>();
+    private TreePMap<String, TreePMap<Integer, Version>> subjects = TreePMap.empty();
+    private TreePMap<Integer, Shared> schemas = TreePMap.empty();
+    private TreePMap<String, Settings> settings = TreePMap.empty();
 
     /** These two outlive a permanent deletion, so that an id never stands for another schema. */
-    private final Map<Integer, String> digests = new HashMap<>();
+    private TreePMap<Integer, String> digests = TreePMap.empty();
 
-    private final Map<String, Integer> ids = new HashMap<>();
+    private TreePMap<String, Integer> ids = TreePMap.empty();
     private long highestId;
     private long revision;
 
@@ -47,24 +44,26 @@ final class Catalog {
     }
 
     /** @param subjects has an element for each version with this schema */
-    private record Shared(Schema schema, Owner owner, List<String> subjects) {}
+    private record Shared(Schema schema, Owner owner, PVector<String> subjects) {
+        Shared with(PVector<String> changed) {
+            return new Shared(schema, owner, changed);
+        }
+    }
 
     Catalog(Budget budget) {
         memory = budget.newLedger();
     }
 
-    /** Creates a copy that takes over the accounting of memory. */
+    /** Creates a copy that takes over the accounting of memory. The maps are persistent, so the copy shares their entries. */
     Catalog(Catalog original) {
         memory = original.memory;
-        subjects.putAll(original.subjects);
-        schemas.putAll(original.schemas);
-        settings.putAll(original.settings);
-        digests.putAll(original.digests);
-        ids.putAll(original.ids);
+        subjects = original.subjects;
+        schemas = original.schemas;
+        settings = original.settings;
+        digests = original.digests;
+        ids = original.ids;
         highestId = original.highestId;
         revision = original.revision;
-        subjects.replaceAll((subject, versions) -> new TreeMap<>(versions));
-        schemas.replaceAll((id, shared) -> new Shared(shared.schema, shared.owner, new ArrayList<>(shared.subjects)));
     }
 
     /** Applies a record of the log. Returns false if it is ignored, because its writer had not seen all changes. */
@@ -88,42 +87,46 @@ final class Catalog {
     private void add(Change.Register change, Owner owner) {
         memory.add(owner, growthBy(change));
         Schema schema = change.schema();
-        digests.putIfAbsent(schema.id(), schema.digest());
-        ids.putIfAbsent(schema.digest(), schema.id());
+        String digest = schema.digest();
+        digests = digests.containsKey(schema.id()) ? digests : digests.plus(schema.id(), digest);
+        ids = ids.containsKey(digest) ? ids : ids.plus(digest, schema.id());
         highestId = Math.max(highestId, schema.id());
-        Shared shared = schemas.computeIfAbsent(schema.id(), id -> new Shared(schema, owner, new ArrayList<>(1)));
-        shared.subjects.add(change.subject());
-        subjects.computeIfAbsent(change.subject(), name -> new TreeMap<>())
-                .put(change.version(), new Version(change.subject(), change.version(), shared.schema, false, owner));
+        Shared shared = schemas.getOrDefault(schema.id(), new Shared(schema, owner, TreePVector.empty()));
+        schemas = schemas.plus(schema.id(), shared.with(shared.subjects.plus(change.subject())));
+        put(new Version(change.subject(), change.version(), shared.schema, false, owner));
+    }
+
+    private void put(Version version) {
+        subjects = subjects.plus(version.subject, of(version.subject).plus(version.number, version));
     }
 
     private void delete(String subject, int number, boolean isPermanent) {
-        NavigableMap<Integer, Version> versions = of(subject);
+        TreePMap<Integer, Version> versions = of(subject);
         Version version = versions.get(number);
         if (version == null) {
             return;
         }
         if (!isPermanent) {
-            versions.put(number, new Version(subject, number, version.schema, true, version.owner));
+            put(new Version(subject, number, version.schema, true, version.owner));
             return;
         }
-        versions.remove(number);
+        subjects = subjects.plus(subject, versions.minus(number));
         memory.add(version.owner, -bytesOf(subject));
-        if (versions.isEmpty()) {
-            subjects.remove(subject);
+        if (versions.size() == 1) {
+            subjects = subjects.minus(subject);
             configure(subject, Settings.NONE);
         }
         Shared shared = Objects.requireNonNull(schemas.get(version.schema.id()));
-        shared.subjects.remove(subject);
-        if (shared.subjects.isEmpty()) {
-            schemas.remove(version.schema.id());
+        schemas = schemas.plus(version.schema.id(), shared.with(shared.subjects.minus(subject)));
+        if (shared.subjects.size() == 1) {
+            schemas = schemas.minus(version.schema.id());
             memory.add(shared.owner, -bytesOf(shared.schema));
         }
     }
 
     private void configure(String subject, Settings changed) {
         memory.add(Owner.NONE, growthBy(new Change.Configure(subject, changed)));
-        settings.compute(subject, (name, before) -> changed.equals(Settings.NONE) ? null : changed);
+        settings = changed.equals(Settings.NONE) ? settings.minus(subject) : settings.plus(subject, changed);
     }
 
     /** Throws a {@link Refusal} unless the memory of a change fits into the share of its user. */
@@ -218,8 +221,8 @@ final class Catalog {
         return version;
     }
 
-    private NavigableMap<Integer, Version> of(String subject) {
-        return subjects.getOrDefault(subject, Collections.emptyNavigableMap());
+    private TreePMap<Integer, Version> of(String subject) {
+        return subjects.getOrDefault(subject, TreePMap.empty());
     }
 
     /** Returns the versions that refer to one of some versions. */

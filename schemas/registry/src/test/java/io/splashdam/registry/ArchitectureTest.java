@@ -21,7 +21,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .haveNameMatching(DECISIONS + "|.*\\.Refusal|\\[.*|io\\.splashdam\\.(broker\\.limit|schemas\\.format)\\..*"
                     + "|java\\.(lang\\.(?!System|Thread)|util\\.(?!concurrent)|security|nio\\.charset).*"
-                    + "|org\\.jspecify.*|com\\.fasterxml\\.jackson\\.annotation.*");
+                    + "|org\\.(jspecify|pcollections).*|com\\.fasterxml\\.jackson\\.annotation.*");
 
     @ArchTest
     static final ArchRule replayParsesNoSchemas = noClasses()
