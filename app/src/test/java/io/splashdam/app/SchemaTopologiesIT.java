@@ -49,6 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -389,10 +390,12 @@ class SchemaTopologiesIT {
         assertThat(plan.out()).as(plan.err()).contains("store totals");
     }
 
-    @Test
-    void stateMovesOnlyToARegistryWithItsIds() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void stateMovesOnlyToARegistryWithItsIds(boolean isGeneric) throws Exception {
+        Supplier<StreamsBuilder> topology = () -> isGeneric ? generic() : first();
         order("ada", 1);
-        run(first(), Map.of());
+        run(topology.get(), Map.of());
         order("ada", 10);
         try (Splashdam other = broker();
                 Splashdam imported = broker()) {
@@ -403,14 +406,14 @@ class SchemaTopologiesIT {
                             .register();
                 }
             }
-            assertThatThrownBy(() -> run(first(), Map.of("schema.registry.url", other.schemaRegistryUrl())))
+            assertThatThrownBy(() -> run(topology.get(), Map.of("schema.registry.url", other.schemaRegistryUrl())))
                     .hasMessageContainingAll("store totals", "no such id, or another schema", "--import");
-            assertThatThrownBy(() -> run(first(), Map.of("schema.registry.url", imported.schemaRegistryUrl())))
+            assertThatThrownBy(() -> run(topology.get(), Map.of("schema.registry.url", imported.schemaRegistryUrl())))
                     .hasMessageContaining("--import");
 
             CommandRun.of(
                     "schemas", "--import", splashdam.schemaRegistryUrl(), "--schemas", imported.schemaRegistryUrl());
-            run(first(), Map.of("schema.registry.url", imported.schemaRegistryUrl()));
+            run(topology.get(), Map.of("schema.registry.url", imported.schemaRegistryUrl()));
         }
 
         assertThat(results()).isEqualTo(Map.of("ada", 11L));

@@ -102,6 +102,29 @@ class JoinPlacementIT {
                 .hasStackTraceContaining("Put repartition()");
     }
 
+    @ParameterizedTest
+    @CsvSource({"orders, plans", "plans, orders"})
+    void twoTopicsWithDifferentPartitionersAreRefused(String stream, String table) throws Exception {
+        KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.<String, String>stream(stream)
+                        .leftJoin(builder.<String, String>table(table), BOTH)
+                        .to("out"));
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("the producer of plans uses CRC32");
+    }
+
+    @Test
+    void twoTopicsWithTheSameForeignPartitionerAreJoined() throws Exception {
+        SHOPS.forEach(shop -> rig.lines.write(new TopicPartition("keyed", crc32(shop)), shop, "order", 70_000));
+
+        run(builder -> builder.<String, String>stream("keyed")
+                .leftJoin(builder.<String, String>table("plans"), BOTH)
+                .to("out"));
+
+        assertAllJoined("order plan");
+    }
+
     @Test
     void topicWithAnotherPartitionerIsJoinedAfterRepartition() throws Exception {
         run(builder -> regroupedOrders(builder)

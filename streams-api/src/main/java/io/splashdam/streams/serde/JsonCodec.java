@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Implements {@link JsonSerde} for the engine. Thread-safe. */
 final class JsonCodec<T> implements CodecSerde<T> {
     private final Class<T> type;
+    private final ObjectMapper mapper;
     private final ObjectReader reader;
     private final ObjectWriter writer;
 
@@ -27,14 +28,27 @@ final class JsonCodec<T> implements CodecSerde<T> {
     /** Null until it is needed. Several threads may compute it, with equal results. */
     private @Nullable RoundTrip roundTrip;
 
-    JsonCodec(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules) {
+    /** Null until it is needed. */
+    private @Nullable JsonCodec<T> ofKeys;
+
+    JsonCodec(Class<T> type, ObjectMapper mapper, ObjectWriter writer, boolean hasDefaultRules) {
         this.type = type;
+        this.mapper = mapper;
         this.reader = mapper.readerFor(type);
-        this.writer = mapper.writerFor(type);
+        this.writer = writer.forType(type);
         this.quickReader = hasDefaultRules
                 ? reader.withAttribute(RecordReader.ALLOWED, true).with(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
                 : null;
         this.roundTrip = hasDefaultRules ? null : RoundTrip.never("it has a mapper of the application");
+    }
+
+    @Override
+    public synchronized JsonCodec<T> forKeys() {
+        if (ofKeys == null) {
+            ofKeys = new JsonCodec<>(type, mapper, SortedKeys.writer(mapper), quickReader != null);
+            ofKeys.ofKeys = ofKeys;
+        }
+        return ofKeys;
     }
 
     @Override

@@ -35,7 +35,7 @@ public final class JsonSerde<T> implements Serde<T> {
     private final JsonCodec<T> codec;
 
     private JsonSerde(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules) {
-        this.codec = new JsonCodec<>(type, mapper, hasDefaultRules);
+        this.codec = new JsonCodec<>(type, mapper, mapper.writer(), hasDefaultRules);
     }
 
     /** Creates a serde with the rules that are described above. */
@@ -43,7 +43,7 @@ public final class JsonSerde<T> implements Serde<T> {
         return new JsonSerde<>(type, DEFAULT_MAPPER, true);
     }
 
-    /** Creates a serde with a mapper that the application has configured. Only the mapper's rules apply. */
+    /** Creates a serde with a mapper that the application has configured. Only the mapper's rules apply, but {@linkplain #forKeys keys} are sorted. */
     public static <T> JsonSerde<T> of(Class<T> type, ObjectMapper mapper) {
         return new JsonSerde<>(type, mapper, false);
     }
@@ -62,6 +62,14 @@ public final class JsonSerde<T> implements Serde<T> {
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
         mapper.coercionConfigFor(LogicalType.Boolean).setCoercion(CoercionInputShape.Integer, CoercionAction.Fail);
         return mapper;
+    }
+
+    /**
+     * Returns a serde that sorts maps and sets, so that equal keys have equal bytes. A topology does this for its keys
+     * by itself. Call this method for the keys of a {@code KafkaProducer}, or inside another serde.
+     */
+    public Serde<T> forKeys() {
+        return codec.forKeys();
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.errors.SerializationException;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +73,21 @@ class JsonSerdeTest {
 
         @JsonUnwrapped
         public Bean bean = new Bean();
+    }
+
+    record Tags(Set<Set<String>> sets, Map<String, Integer> map, List<String> list) {}
+
+    @Test
+    void mapsAndSetsAreSortedOnlyInKeys() {
+        byte[] json = "{'sets':[['z'],['b','a']],'map':{'b':1,'a':2},'list':['b','a']}"
+                .replace('\'', '"')
+                .getBytes(UTF_8);
+        JsonSerde<Tags> serde = JsonSerde.of(Tags.class);
+        Tags tags = serde.deserializer().deserialize("t", json);
+
+        assertThat(new String(serde.forKeys().serializer().serialize("t", tags), UTF_8).replace('"', '\''))
+                .isEqualTo("{'sets':[['a','b'],['z']],'map':{'a':2,'b':1},'list':['b','a']}");
+        assertThat(serde.serializer().serialize("t", tags)).asString(UTF_8).contains("{\"b\":1,\"a\":2}");
     }
 
     @Test

@@ -9,7 +9,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.AbstractMap.SimpleEntry;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -66,13 +71,19 @@ enum AvroFormat implements Format {
                 }
                 return value instanceof AvroValue wrapped ? wrapped.value() : value;
             };
+            var sorting = new GenericDatumWriter<Object>(schema) {
+                @Override
+                protected Iterable<Map.Entry<Object, Object>> getMapEntries(Object map) {
+                    return sortedEntries(map);
+                }
+            };
             return binding(
                     GenericContainer.class,
                     schema,
                     // In Confluent's wire format, a value of the schema "bytes" has no length.
                     schema.getType() == Schema.Type.BYTES
                             ? value -> Utils.toArray((ByteBuffer) checked.apply(value))
-                            : writer(new GenericDatumWriter<>(schema), checked),
+                            : writer(sorting, checked),
                     writer -> reader(new GenericData(), writer, schema),
                     null);
         }
@@ -140,12 +151,21 @@ enum AvroFormat implements Format {
             sample.getSpecificData().getConversions().forEach(model::addLogicalTypeConversion);
             return reader(model, writer, schema);
         };
-        return binding(
-                type,
-                schema,
-                writer(new SpecificDatumWriter<>(schema, sample.getSpecificData()), value -> value),
-                readers,
-                null);
+        var sorting = new SpecificDatumWriter<Object>(schema, sample.getSpecificData()) {
+            @Override
+            protected Iterable<Map.Entry<Object, Object>> getMapEntries(Object map) {
+                return sortedEntries(map);
+            }
+        };
+        return binding(type, schema, writer(sorting, value -> value), readers, null);
+    }
+
+    /** Equal keys need equal bytes. A map of Avro has no order, so values lose nothing. */
+    private static Iterable<Map.Entry<Object, Object>> sortedEntries(Object map) {
+        List<Map.Entry<Object, Object>> entries = new ArrayList<>();
+        ((Map<?, ?>) map).forEach((key, value) -> entries.add(new SimpleEntry<>(key, value)));
+        entries.sort(Comparator.comparing(entry -> entry.getKey().toString()));
+        return entries;
     }
 
     /** Avro loads only trusted classes. These are compiled into the application; none is named by a record or a registry. */

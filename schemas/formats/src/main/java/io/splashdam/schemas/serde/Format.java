@@ -2,6 +2,7 @@ package io.splashdam.schemas.serde;
 
 import io.splashdam.schemas.format.ParsedSchema;
 import io.splashdam.schemas.format.SchemaType;
+import java.io.IOException;
 
 /** Converts objects to the payloads of one format and back. */
 interface Format {
@@ -18,6 +19,11 @@ interface Format {
 
     /** Returns the argument of {@link #bind} with which a value can be written. */
     Object sourceOf(Object value);
+
+    /** Returns an equal key whose bytes do not depend on the order of its maps, unless the writer sorts them (ADR 127). */
+    default Object sorted(Object key) throws IOException {
+        return key;
+    }
 
     /** Returns the reader of a serde that has no class or schema of its own. */
     Binding.Reader genericReader(ParsedSchema writer);

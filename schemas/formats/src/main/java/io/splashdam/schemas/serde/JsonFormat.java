@@ -121,6 +121,15 @@ enum JsonFormat implements Format {
     }
 
     @Override
+    public Object sorted(Object key) throws IOException {
+        return key instanceof JsonNode
+                ? TREES.readTree(MAPPER.writer()
+                        .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+                        .writeValueAsBytes(key))
+                : key;
+    }
+
+    @Override
     public Binding.Reader genericReader(ParsedSchema writer) {
         return payload -> read(payload, TREES);
     }

@@ -14,7 +14,10 @@ import io.splashdam.schemas.format.SchemaType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Writes the indexes of a message in its file, and then the message. */
@@ -157,6 +160,34 @@ enum ProtobufFormat implements Format {
     @Override
     public Object sourceOf(Object value) {
         return value instanceof DynamicMessage dynamic ? dynamic.getDescriptorForType() : value.getClass();
+    }
+
+    /** Deterministic serialization sorts only the maps of generated classes. */
+    @Override
+    public Object sorted(Object key) {
+        if (!(key instanceof DynamicMessage message)) {
+            return key;
+        }
+        DynamicMessage.Builder copy = message.toBuilder();
+        message.getAllFields()
+                .forEach((field, value) -> copy.setField(
+                        field,
+                        field.isRepeated()
+                                ? items(field, (List<?>) value).stream()
+                                        .map(this::sorted)
+                                        .toList()
+                                : sorted(value)));
+        return copy.buildPartial();
+    }
+
+    private static Collection<?> items(FieldDescriptor field, List<?> items) {
+        if (!field.isMapField()) {
+            return items;
+        }
+        FieldDescriptor key = field.getMessageType().findFieldByNumber(1);
+        Map<Object, Object> byKey = new TreeMap<>();
+        items.forEach(entry -> byKey.put(((Message) entry).getField(key), entry));
+        return byKey.values();
     }
 
     @Override

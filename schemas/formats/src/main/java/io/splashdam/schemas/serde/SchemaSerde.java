@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.apache.avro.Schema;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -72,7 +73,7 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
         Binding binding = fixed != null ? fixed : bindings.get(format.sourceOf(value), format::bind);
         Object checked = binding.type().cast(value);
         try {
-            byte[] payload = binding.writer().write(checked);
+            byte[] payload = binding.writer().write(isKey ? format.sorted(checked) : checked);
             return WireFormat.of(known.id(topic, binding), payload);
         } catch (IOException | RuntimeException e) {
             throw new SerializationException(
@@ -158,6 +159,7 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
         }
         var copy = new SchemaSerde<T>(format, fixed);
         copy.session = new Session(all, isKey, isInternal, isClosing);
+        copy.isKey = isKey;
         copy.isOfApplication = true;
         copy.readsOwnIdOnly = readsOwnIdOnly;
         return copy;
@@ -185,9 +187,16 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
                 .whyCannotRead(StoredSchema.parse(storedSchema), isOfKeys);
     }
 
-    /** Registers the schema of a store, and returns a word for {@link #hasRegistration}. */
+    /**
+     * Registers the schema of a store, and returns a word for {@link #hasRegistration}. A generic serde does not know its
+     * schemas in advance, and registers a marker by which a later start recognizes the registry.
+     */
     String register() {
-        return registration(session().id(null, Objects.requireNonNull(fixed)));
+        Binding binding = Objects.requireNonNullElseGet(
+                fixed,
+                () -> AvroFormat.INSTANCE.bind(
+                        Schema.createRecord("GenericState", null, "splashdam", false, List.of())));
+        return registration(session().id(null, binding));
     }
 
     /** Returns true if an id still stands for the same schema. Takes a result of {@link #register} of any serde. */

@@ -2,6 +2,7 @@ package io.splashdam.schemas.serde;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
@@ -9,6 +10,7 @@ import com.google.protobuf.Api;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Method;
+import com.google.protobuf.Value;
 import io.splashdam.schemas.client.MemoryRegistry;
 import io.splashdam.schemas.client.WireFormat;
 import io.splashdam.schemas.format.ParsedSchema;
@@ -18,10 +20,12 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericRecord;
@@ -109,6 +113,29 @@ class SchemaSerdesTest {
         }
     }
 
+    /** Has what Avro's compiler generates. */
+    public static final class Labels extends SpecificRecordBase {
+        private static final long serialVersionUID = 1;
+        private static final Schema SCHEMA = new Schema.Parser().parse("""
+                {"type": "record", "name": "Labels", "fields": [{"name": "map", "type": {"type": "map", "values": "int"}}]}""");
+        private transient Object map = Map.of();
+
+        @Override
+        public Schema getSchema() {
+            return SCHEMA;
+        }
+
+        @Override
+        public Object get(int field) {
+            return map;
+        }
+
+        @Override
+        public void put(int field, Object value) {
+            map = value;
+        }
+    }
+
     private static <T> Serde<T> inMemory(Serde<T> serde) {
         serde.configure(Map.of("schema.registry.url", "mock://"), false);
         return serde;
@@ -120,6 +147,48 @@ class SchemaSerdesTest {
 
     private static <W, R> R convert(W value, Serde<W> writer, Serde<R> reader) {
         return reader.deserializer().deserialize("t", writer.serializer().serialize("t", value));
+    }
+
+    private static <T> void assertSameKey(Serde<T> serde, Function<List<String>, T> withEntries) {
+        serde.configure(Map.of("schema.registry.url", "mock://"), true);
+        assertThat(serde.serializer().serialize("t", withEntries.apply(List.of("q", "a"))))
+                .isEqualTo(serde.serializer().serialize("t", withEntries.apply(List.of("a", "q"))));
+    }
+
+    private static Map<String, Integer> inOrder(List<String> names) {
+        Map<String, Integer> map = new LinkedHashMap<>();
+        names.forEach(name -> map.put(name, 1));
+        return map;
+    }
+
+    @Test
+    void theOrderOfAMapDoesNotChangeAnAvroKey() {
+        assertSameKey(
+                SchemaSerdes.avro(Labels.SCHEMA),
+                names -> new GenericRecordBuilder(Labels.SCHEMA)
+                        .set("map", inOrder(names))
+                        .build());
+        assertSameKey(SchemaSerdes.avro(Labels.class), names -> {
+            var labels = new Labels();
+            labels.put(0, inOrder(names));
+            return labels;
+        });
+    }
+
+    @Test
+    void theOrderOfPropertiesDoesNotChangeAJsonKey() {
+        assertSameKey(
+                SchemaSerdes.json("{}"), names -> JsonFormat.MAPPER.<JsonNode>valueToTree(List.of(inOrder(names))));
+    }
+
+    @Test
+    void theOrderOfANestedMapDoesNotChangeAProtobufKey() {
+        assertSameKey(SchemaSerdes.protobuf(Value.getDescriptor()), names -> {
+            Value.Builder value = Value.newBuilder();
+            names.forEach(name -> value.getStructValueBuilder().putFields(name, Value.getDefaultInstance()));
+            return assertDoesNotThrow(() -> DynamicMessage.parseFrom(
+                    Value.getDescriptor(), value.build().toByteArray()));
+        });
     }
 
     @ParameterizedTest

@@ -268,7 +268,7 @@ public final class ChangeCheck {
         StoreDefinition definition = store.definition();
         for (StoreSchemas side : store.schemas()) {
             definition = side.record(definition, stored.definition(name), stored.schemas());
-            if (!stored.schemas().containsKey(side.id())) {
+            if (!side.isGeneric() && !stored.schemas().containsKey(side.id())) {
                 changed.put(side.id(), side.entry());
             }
         }

@@ -29,13 +29,18 @@ record StoreSchemas(String side, boolean isOfKeys, RegistrySerde serde) {
     private static final String SCHEMAS = ".schemas";
     private static final String REGISTRATIONS = ".registrations";
 
-    /** Returns nothing if the serde has no fixed schema. */
+    /** Returns nothing if the serde has no registry. Generic keys are refused elsewhere. */
     static Stream<StoreSchemas> of(String side, boolean isOfKeys, @Nullable Serde<?> serde, RegistryBinding registry) {
         Role role = side.equals(StoreDefinition.KEYS) ? Role.KEY : Role.VALUE;
         RegistrySerde found = serde == null ? null : RegistrySerde.of(registry.bind(serde, role));
-        return found == null || found.storedSchema().isEmpty()
+        return found == null || (isOfKeys && found.storedSchema().isEmpty())
                 ? Stream.empty()
                 : Stream.of(new StoreSchemas(side, isOfKeys, found));
+    }
+
+    /** Returns true if each value brings its own schema, so that only the registry can be compared. */
+    boolean isGeneric() {
+        return serde.storedSchema().isEmpty();
     }
 
     /** Returns the key of the entry with the present schema. */
@@ -67,7 +72,7 @@ record StoreSchemas(String side, boolean isOfKeys, RegistrySerde serde) {
         Stream<String> readable =
                 list(before, SCHEMAS).filter(id -> reasons(id, schemas).isEmpty());
         Stream<String> registered = list(before, REGISTRATIONS).filter(this::isRegistered);
-        return now.with(side + SCHEMAS, joined(readable, id()))
+        return (isGeneric() ? now : now.with(side + SCHEMAS, joined(readable, id())))
                 .with(side + REGISTRATIONS, joined(registered, ask(serde::register)));
     }
 
@@ -89,7 +94,9 @@ record StoreSchemas(String side, boolean isOfKeys, RegistrySerde serde) {
 
     private List<String> reasons(String id, Map<String, StoreDefinition> schemas) {
         StoreDefinition stored = schemas.get(id);
-        return stored == null || id.equals(id()) ? List.of() : serde.whyCannotRead(stored.get(TEXT), isOfKeys());
+        return stored == null || isGeneric() || id.equals(id())
+                ? List.of()
+                : serde.whyCannotRead(stored.get(TEXT), isOfKeys());
     }
 
     private Stream<String> list(StoreDefinition definition, String field) {

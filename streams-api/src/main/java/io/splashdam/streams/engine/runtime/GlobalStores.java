@@ -219,7 +219,7 @@ public final class GlobalStores implements AutoCloseable {
                     new LocalPartitions(),
                     topic -> topic,
                     topic -> "",
-                    topic -> 0,
+                    TaskBuilder.Partitions.unchecked(),
                     name -> name,
                     name -> null,
                     () -> opener.directory(id).toFile(),

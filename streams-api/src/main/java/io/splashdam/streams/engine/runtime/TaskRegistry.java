@@ -19,6 +19,7 @@ import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.task.LocalPartition;
 import io.splashdam.streams.engine.task.LocalPartitions;
+import io.splashdam.streams.engine.task.PartitionerSample;
 import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskBuilder;
@@ -57,6 +58,7 @@ final class TaskRegistry {
 
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final Map<String, String> topicIds = new HashMap<>();
+    private final Map<String, PartitionerSample> partitioners = new HashMap<>();
     private final StoreOpener stores;
     private final TaskMetricsRecorder metrics;
     private final InputContext context;
@@ -139,7 +141,8 @@ final class TaskRegistry {
                 config.exchange() == ExchangeMode.LOCAL ? localPartitions : null,
                 this::logTopic,
                 topic -> topicIds.computeIfAbsent(topic, logClient::topicId),
-                this::hashedPartitions,
+                new TaskBuilder.Partitions(
+                        taskPlan.partitions().getOrDefault(part.id(), 1), this::hashedPartitions, partitioners),
                 store -> topology.changelogTopic(config.applicationId(), store),
                 stores::shared,
                 () -> stores.directory(new TaskId(part.id(), partition)).toFile(),

@@ -54,6 +54,11 @@ public interface Codec<T> {
         return this;
     }
 
+    /** Returns the codec for keys, which writes equal objects as equal bytes (ADR 127). Each call has the same result. */
+    default Codec<T> forKeys() {
+        return this;
+    }
+
     /** Returns the name for error messages. */
     default String name() {
         return getClass().getSimpleName();

@@ -149,6 +149,13 @@ public final class Codecs {
         return StandardCodecs.format(forStore(serde, "").format());
     }
 
+    /** Returns true if a codec replaces a standard serde of Kafka, with or without windows. */
+    public static boolean isStandard(Codec<?> codec) {
+        return codec.format() instanceof WindowedCodec<?> windowed
+                ? isStandard(windowed.inner())
+                : StandardCodecs.contains(codec.format());
+    }
+
     /** Returns a text that identifies the class of a serde, and is the same in every run and in both artifacts. */
     public static String identity(Serde<?> serde) {
         return identity(forStore(serde, "").format());

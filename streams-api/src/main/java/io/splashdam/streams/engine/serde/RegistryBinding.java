@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces each {@link RegistrySerde} with a copy that has the settings of one application. The original does not
- * change, so one constant can serve keys and values, and several applications. Other serdes stay as they are.
+ * change, so one constant can serve keys and values, and several applications. For keys, a codec is replaced with
+ * {@link Codec#forKeys}. Other serdes stay as they are.
  *
  * <p>Thread-safe. The lock is taken when tasks and queries begin, and not for records.
  */
@@ -39,7 +40,11 @@ public final class RegistryBinding {
         PLACED_KEY,
         VALUE,
         OUTPUT_KEY,
-        OUTPUT_VALUE
+        OUTPUT_VALUE;
+
+        boolean isKey() {
+            return this != VALUE && this != OUTPUT_VALUE;
+        }
     }
 
     /** @param mayGiveUp false if the serdes must wait for their registry, because a handler could skip the record */
@@ -98,20 +103,24 @@ public final class RegistryBinding {
         if (found != null) {
             return (S) copy(found, role);
         }
+        if (side instanceof CodecAdapter<?> adapter && role.isKey()) {
+            Codec<?> ofKeys = adapter.codec().forKeys();
+            return ofKeys.equals(adapter.codec()) ? side : (S) new CodecAdapter<>(ofKeys);
+        }
         if (side.getClass().getSuperclass() != Object.class) {
             // A subclass of a windowed serializer or deserializer may write other bytes, or have no inner one.
             return side;
         }
-        if (side instanceof TimeWindowedSerializer<?> windowed && RegistrySerde.isOne(windowed.inner())) {
+        if (side instanceof TimeWindowedSerializer<?> windowed && isReplaced(windowed.inner(), role)) {
             return (S) new TimeWindowedSerializer<>(bindSide(windowed.inner(), role));
         }
-        if (side instanceof SessionWindowedSerializer<?> windowed && RegistrySerde.isOne(windowed.inner())) {
+        if (side instanceof SessionWindowedSerializer<?> windowed && isReplaced(windowed.inner(), role)) {
             return (S) new SessionWindowedSerializer<>(bindSide(windowed.inner(), role));
         }
-        if (side instanceof SessionWindowedDeserializer<?> windowed && RegistrySerde.isOne(windowed.inner())) {
+        if (side instanceof SessionWindowedDeserializer<?> windowed && isReplaced(windowed.inner(), role)) {
             return (S) new SessionWindowedDeserializer<>(bindSide(windowed.inner(), role));
         }
-        if (side instanceof TimeWindowedDeserializer<?> windowed && RegistrySerde.isOne(windowed.inner())) {
+        if (side instanceof TimeWindowedDeserializer<?> windowed && isReplaced(windowed.inner(), role)) {
             var copy = new TimeWindowedDeserializer<>(bindSide(windowed.inner(), role), windowed.getWindowSize());
             copy.setIsChangelogTopic(windowed.isChangelogTopic());
             return (S) copy;
@@ -119,13 +128,16 @@ public final class RegistryBinding {
         return side;
     }
 
+    private boolean isReplaced(Object side, Role role) {
+        return !bindSide(side, role).equals(side);
+    }
+
     private synchronized Serde<?> copy(RegistrySerde original, Role role) {
-        boolean isKey = role != Role.VALUE && role != Role.OUTPUT_VALUE;
         boolean isInternal = role != Role.OUTPUT_KEY && role != Role.OUTPUT_VALUE;
         return copies.computeIfAbsent(original.serde(), any -> new EnumMap<>(Role.class))
                 .computeIfAbsent(
                         role,
                         any -> original.forApplication(
-                                settings, isKey, isInternal, role == Role.PLACED_KEY, isClosing));
+                                settings, role.isKey(), isInternal, role == Role.PLACED_KEY, isClosing));
     }
 }

@@ -111,6 +111,10 @@ public final class StandardCodecs {
         return codec instanceof Standard<?> standard ? standard.format : null;
     }
 
+    static boolean contains(Codec<?> codec) {
+        return codec instanceof Standard;
+    }
+
     private abstract static class Standard<T> implements Codec<T> {
         private final String name;
         private final @Nullable String format;

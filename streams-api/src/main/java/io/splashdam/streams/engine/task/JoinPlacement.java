@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +30,13 @@ import org.jspecify.annotations.Nullable;
  * Makes sure that a repartitioning sends a key to the partition in which its partners of a join are (ADR 125).
  *
  * <p>A repartitioning hashes the whole key. It ignores the window if its records are joined with a windowed aggregation,
- * because windows lie in the partition of their plain key. The records of other topics are checked against that hash.
+ * because windows lie in the partition of their plain key. The records of other topics are checked against that hash,
+ * or against each other if no input of their join is repartitioned.
  */
 final class JoinPlacement {
     private final ProcessorTopology topology;
     private final DefaultSerdes serdes;
-    private final ToIntFunction<String> hashedPartitions;
+    private final TaskBuilder.Partitions partitions;
     private final Map<String, TopologyNode> nodes = new HashMap<>();
     private final List<Copartition> copartitions;
 
@@ -46,11 +46,10 @@ final class JoinPlacement {
     /** The topics with windowed keys that are joined with a windowed aggregation, directly or through each other. */
     private final Set<String> meetingWindows;
 
-    /** @param hashedPartitions see {@link TaskBuilder.Environment} */
-    JoinPlacement(ProcessorTopology topology, DefaultSerdes serdes, ToIntFunction<String> hashedPartitions) {
+    JoinPlacement(ProcessorTopology topology, DefaultSerdes serdes, TaskBuilder.Partitions partitions) {
         this.topology = topology;
         this.serdes = serdes;
-        this.hashedPartitions = hashedPartitions;
+        this.partitions = partitions;
         topology.subTopologies().forEach(part -> part.nodes().forEach(node -> nodes.put(node.name(), node)));
         this.copartitions = topology.copartitions();
         List<String> joins = new ArrayList<>(topology.joinInputs().keySet());
@@ -70,7 +69,7 @@ final class JoinPlacement {
         }
         int windowBytes = windowBytes(sink.keySerde());
         if (windowBytes == 0) {
-            return sink.withPartitioner((RowPartitioner) (topic, row, partitions) -> {
+            return sink.withPartitioner((RowPartitioner) (topic, row, count) -> {
                 expectPlainKey(sink, row);
                 return null;
             });
@@ -108,17 +107,38 @@ final class JoinPlacement {
         if (topology.isRepartition(topic) || hasPartitioner(topic) || (ignoresWindow && windowBytes == 0)) {
             return Optional.empty();
         }
-        return copartitions.stream()
+        InputKeys keys = keys(source, topic);
+        List<Copartition> joins = copartitions.stream()
                 .filter(join -> join.topics().contains(topic))
-                .flatMap(join -> join.topics().stream()
+                .toList();
+        return joins.stream()
+                .<PartitionCheck>flatMap(join -> join.topics().stream()
                         .filter(this::isHashed)
-                        .map(other -> new PartitionCheck(
-                                topic, join.operator(), hashedPartitions.applyAsInt(other), windowBytes)))
-                .findFirst();
+                        .map(other -> new PartitionCheck.WithRepartitioning(
+                                keys, join.operator(), partitions.hashed().applyAsInt(other), windowBytes)))
+                .findFirst()
+                .or(() -> withInputs(keys, joins));
+    }
+
+    private Optional<PartitionCheck> withInputs(InputKeys keys, List<Copartition> joins) {
+        List<PartitionerSample> others = joins.stream()
+                .flatMap(join -> join.topics().stream())
+                .filter(other -> !other.equals(keys.topic()))
+                .distinct()
+                .map(partitions::sample)
+                .toList();
+        return others.isEmpty() || partitions.tasks() < 2
+                ? Optional.empty()
+                : Optional.of(new PartitionCheck.WithInputs(
+                        keys, partitions.tasks(), partitions.sample(keys.topic()), others));
+    }
+
+    InputKeys keys(SourceNode source, String topic) {
+        return InputKeys.of(topic, serdes.key(RequiredSerdes.user(topology, source.name()), source.keySerde()));
     }
 
     private boolean isHashed(String topic) {
-        return hashedPartitions.applyAsInt(topic) > 1 && !hasPartitioner(topic);
+        return partitions.hashed().applyAsInt(topic) > 1 && !hasPartitioner(topic);
     }
 
     /** Returns true if a function chooses the partitions. It may, for example, copy a small table to all of them. */

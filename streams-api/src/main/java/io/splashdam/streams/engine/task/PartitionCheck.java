@@ -1,34 +1,60 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.Origin;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks that a record of an input topic is in the partition to which a repartitioning sends its partners of a join
- * (ADR 125).
- *
- * @param join how messages name the join
- * @param windowBytes the number of bytes at the end of a key that the repartitioning ignores
- */
-record PartitionCheck(String topic, String join, int partitions, int windowBytes) {
-    /** Returns a message if the record is of this topic and its key belongs to another partition, and otherwise null. */
+/** Checks that a record of an input topic is in the same partition as its partners of a join (ADR 125). */
+sealed interface PartitionCheck {
+    /** Returns a message if the record shows that partners are in other partitions, and otherwise null. */
     @Nullable
-    String problem(@Nullable Origin origin) {
-        byte[] key = origin != null && origin.hasRecord() && origin.topic().equals(topic) ? origin.rawKey() : null;
-        if (origin == null || key == null) {
+    String problem(Origin origin);
+
+    /**
+     * Compares each record with the hash of a repartitioning.
+     *
+     * @param join how messages name the join
+     * @param windowBytes the number of bytes at the end of a key that the repartitioning ignores
+     */
+    record WithRepartitioning(InputKeys keys, String join, int partitions, int windowBytes) implements PartitionCheck {
+        @Override
+        public @Nullable String problem(Origin origin) {
+            byte[] produced = keys.produced(origin);
+            if (produced == null) {
+                return null;
+            }
+            byte[] key = keys.rewritten(produced);
+            int expected = PartitionHash.partition(key, 0, Math.max(0, key.length - windowBytes), partitions);
+            int read = origin.partition().partition();
+            if (expected == read) {
+                return null;
+            }
+            return "A record is in partition " + read + " of topic " + keys.topic() + ", but operator " + join
+                    + " joins it with repartitioned records, and those with its key go to partition " + expected
+                    + ". The producer uses another partitioner or serializes keys differently, or partitions have been added. Put repartition() between"
+                    + " the topic and the join (for a table: stream().repartition().toTable()), or write to a new topic"
+                    + " with the partitioner of Kafka's Java client (in librdkafka: partitioner=murmur2_random) and the application's serde."
+                    + " Then process the input again with splashdam reset";
+        }
+    }
+
+    /** Compares the partitioner of a topic with those of the other inputs, as soon as the first keys have shown them. */
+    record WithInputs(InputKeys keys, int partitions, PartitionerSample own, List<PartitionerSample> others)
+            implements PartitionCheck {
+        @Override
+        public @Nullable String problem(Origin origin) {
+            byte[] key = own.isOpen() ? keys.produced(origin) : null;
+            if (key != null) {
+                own.add(key, keys.rewritten(key), origin.partition().partition(), partitions);
+            }
+            for (int i = 0; i < others.size(); i++) {
+                if (own.contradicts(others.get(i))) {
+                    return "Two joined topics have equal keys in different partitions: " + own
+                            + ", but " + others.get(i) + ". Put repartition() between each topic and the join (for a"
+                            + " table: stream().repartition().toTable()). Then process the input again with splashdam reset";
+                }
+            }
             return null;
         }
-        int expected = PartitionHash.partition(key, 0, Math.max(0, key.length - windowBytes), partitions);
-        TopicPartition read = origin.partition();
-        if (expected == read.partition()) {
-            return null;
-        }
-        return "A record is in partition " + read.partition() + " of topic " + topic + ", but operator " + join
-                + " joins it with repartitioned records, and those with its key go to partition " + expected
-                + ". The producer uses another partitioner, or partitions have been added. Put repartition() between"
-                + " the topic and the join (for a table: stream().repartition().toTable()), or write to a new topic"
-                + " with the partitioner of Kafka's Java client (in librdkafka: partitioner=murmur2_random)."
-                + " Then process the input again with splashdam reset";
     }
 }

@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.PassThrough;
 import io.splashdam.streams.engine.operator.Row;
@@ -78,8 +79,6 @@ public final class TaskBuilder {
      *     the log
      * @param logTopic returns the name of a topic in the log for its name in the topology
      * @param topicId returns the id of a topic of the log, or an empty string if it is unknown
-     * @param hashedPartitions returns the number of partitions of a repartition topic; 0 for other topics, and if the
-     *     producer has a partitioner of the application
      * @param changelogTopic returns the name of a store's changelog
      * @param shared returns a global store by its name, or null if there is none
      * @param stateDir returns the directory of the task, which need not exist
@@ -98,13 +97,32 @@ public final class TaskBuilder {
             @Nullable LocalPartitions localPartitions,
             UnaryOperator<String> logTopic,
             UnaryOperator<String> topicId,
-            ToIntFunction<String> hashedPartitions,
+            Partitions partitions,
             Function<String, String> changelogTopic,
             Function<String, @Nullable SharedStore> shared,
             Supplier<File> stateDir,
             long nowMs,
             TaskThread thread,
             TaskOrder order) {}
+
+    /**
+     * Holds what the checks of joins know about partitions.
+     *
+     * @param tasks the number of tasks of the sub-topology
+     * @param hashed returns the number of partitions of a repartition topic; 0 for other topics, and if the producer has
+     *     a partitioner of the application
+     * @param samples the samples by topic, which the tasks of a thread share
+     */
+    public record Partitions(int tasks, ToIntFunction<String> hashed, Map<String, PartitionerSample> samples) {
+        /** Turns the checks off. */
+        public static Partitions unchecked() {
+            return new Partitions(1, topic -> 0, new HashMap<>());
+        }
+
+        PartitionerSample sample(String topic) {
+            return samples.computeIfAbsent(topic, PartitionerSample::new);
+        }
+    }
 
     /** Creates a builder for the task that runs a sub-topology for one partition. */
     public TaskBuilder(ProcessorTopology topology, SubTopology part, int partition, Environment environment) {
@@ -119,7 +137,7 @@ public final class TaskBuilder {
         this.order = environment.order().plan();
         this.stages = order.stages(part.id());
         this.callPaths = new CallPaths(topology);
-        this.placement = new JoinPlacement(topology, environment.serdes(), environment.hashedPartitions());
+        this.placement = new JoinPlacement(topology, environment.serdes(), environment.partitions());
     }
 
     /**
@@ -224,7 +242,10 @@ public final class TaskBuilder {
                                 operator,
                                 meter.of(topologyNode.name()),
                                 isGuarded,
-                                checked(parent, topologyNode, edge(parent, topologyNode))));
+                                checked(
+                                        parent,
+                                        topologyNode,
+                                        restorable(parent, topologyNode, edge(parent, topologyNode)))));
     }
 
     private Output.@Nullable Edge checked(String parent, TopologyNode child, Output.@Nullable Edge next) {
@@ -234,14 +255,33 @@ public final class TaskBuilder {
         }
         boolean isRefused = context.isOrderOfTime();
         return row -> {
+            Origin origin = row.origin();
             for (PartitionCheck check : checks) {
-                String problem = meter.hasMisplacedRecords() ? null : check.problem(row.origin());
+                String problem = origin == null || meter.hasMisplacedRecords() ? null : check.problem(origin);
                 if (problem != null && isRefused) {
-                    throw new OperatorFailure(child.name(), row.origin(), new TopologyException(problem));
+                    throw new OperatorFailure(child.name(), origin, new TopologyException(problem));
                 } else if (problem != null) {
                     meter.onMisplacedRecord(problem);
                 }
             }
+            return next == null ? row : next.pass(row);
+        };
+    }
+
+    /** Checks the keys of a table that uses its input as its changelog. */
+    private Output.@Nullable Edge restorable(String parent, TopologyNode child, Output.@Nullable Edge next) {
+        InputKeys keys = part.sources().stream()
+                .filter(source -> source.name().equals(parent))
+                .flatMap(source -> source.topics().stream()
+                        .filter(topic -> part.stores().stream().anyMatch(store -> topic.equals(store.sourceTopic())))
+                        .map(topic -> placement.keys(source, topic)))
+                .findFirst()
+                .orElse(null);
+        if (keys == null || keys.codec() == null) {
+            return next;
+        }
+        return row -> {
+            keys.expectRestorable(child.name(), row.origin());
             return next == null ? row : next.pass(row);
         };
     }
@@ -290,6 +330,7 @@ public final class TaskBuilder {
                 source,
                 contextOf(source),
                 format,
+                topology.isRepartition(topic),
                 policy,
                 meter,
                 processors,

@@ -21,6 +21,7 @@ import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
@@ -59,6 +60,9 @@ public final class TaskInput {
     /** False if keys and values are deserialized only when an operator needs them. */
     private final boolean isEager;
 
+    /** True if a producer may have written other bytes for a key than the serde does (ADR 127). */
+    private final boolean rewritesKeys;
+
     /** The record that has been read, as it is in its batch. */
     private final Row raw = Row.reusable();
 
@@ -95,6 +99,7 @@ public final class TaskInput {
             SourceNode node,
             OperatorContext source,
             RecordFormat format,
+            boolean isRepartition,
             FailurePolicy policy,
             TaskMeter taskMeter,
             List<Processor> processors,
@@ -114,6 +119,7 @@ public final class TaskInput {
 
         this.policy = policy;
         this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
+        this.rewritesKeys = !isRepartition && !Codecs.isStandard(format.key());
     }
 
     /** Makes each record end with those that it has caused in a cycle. */
@@ -176,7 +182,7 @@ public final class TaskInput {
         }
         Row row;
         try {
-            row = isEager ? prepareMeasured() : prepare();
+            row = isEager || rewritesKeys ? prepareMeasured() : prepare();
         } catch (Exception e) {
             failure = e;
             next = raw;
@@ -215,6 +221,10 @@ public final class TaskInput {
         }
         Row row = format.hasChanges() ? ChangeCodec.decode(raw, format.value()) : raw;
         row = isEager ? deserialize(row) : row;
+        if (rewritesKeys) {
+            // A field that has been read is serialized again instead of copied.
+            row.key().get();
+        }
         row.key().detectNull();
         row.value().detectNull();
         if (origin.offset() == Origin.NO_OFFSET || format.hasChanges()) {

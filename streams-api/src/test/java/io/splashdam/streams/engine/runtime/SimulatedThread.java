@@ -221,7 +221,7 @@ public final class SimulatedThread {
                 null,
                 topic -> ExchangeMode.TOPIC.topic(topology, id, topic),
                 topic -> "",
-                topic -> 0,
+                TaskBuilder.Partitions.unchecked(),
                 store -> topology.changelogTopic(id, store),
                 opener::shared,
                 () -> null,

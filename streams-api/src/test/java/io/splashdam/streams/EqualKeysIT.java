@@ -1,0 +1,149 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Joined;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.serde.JsonSerde;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Equal keys meet in stores and joins, however their JSON was written (ADR 127). */
+class EqualKeysIT {
+    private static final int SHOPS = 20;
+    private static final Serde<String> TEXT = Serdes.String();
+    private static final Serde<Shop> SHOP = JsonSerde.of(Shop.class);
+    private static final Consumed<Shop, String> BY_SHOP = Consumed.with(SHOP, TEXT);
+
+    private Rig rig;
+
+    record Shop(String town, int number) {}
+
+    record Series(Map<String, Integer> labels, Set<String> names) {
+        static Series of(String text) {
+            Map<String, Integer> labels = new LinkedHashMap<>();
+            List.of(text.split(" ")).forEach(name -> labels.put(name, 1));
+            return new Series(labels, labels.keySet());
+        }
+    }
+
+    @BeforeEach
+    void writeKeysLikePython(@TempDir Path temp) throws Exception {
+        rig = new Rig(temp);
+        for (String topic : List.of("plans", "orders")) {
+            rig.client.createTopic(topic, 3, Map.of("cleanup.policy", "compact"));
+            for (int i = 0; i < SHOPS; i++) {
+                rig.lines.writeByKey(topic, "{\"number\": " + i + ", \"town\": \"Ulm\"}", topic, 1_000);
+            }
+        }
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void orderOfMapsAndSetsDoesNotSplitAKey(boolean hasWindows) throws Exception {
+        List.of("a b c", "c b a", "b c a").forEach(text -> rig.lines.writeByKey("in", text, text, 1_000));
+
+        Rig.catchUp(rig.start(Mode.EMBEDDED, builder -> {
+            var grouped = builder.<String, String>stream("in")
+                    .groupBy((key, text) -> Series.of(text), Grouped.with(JsonSerde.of(Series.class), TEXT));
+            KTable<?, Long> counts = hasWindows
+                    ? grouped.windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
+                            .count()
+                    : grouped.count();
+            write(counts.toStream());
+        }));
+
+        assertThat(rig.lines.values("out")).endsWith("3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"table", "global", "repartitioned"})
+    void keyThatAFunctionHasReadFindsAKeyThatNoneHasRead(String kind) throws Exception {
+        Rig.catchUp(rig.start(Mode.EMBEDDED, builder -> {
+            KStream<Shop, String> orders =
+                    builder.stream("orders", BY_SHOP).filter((shop, order) -> shop.number() >= 0);
+            write(
+                    switch (kind) {
+                        case "table" -> orders.join(builder.table("plans", BY_SHOP), String::concat);
+                        case "global" ->
+                            orders.join(builder.globalTable("plans", BY_SHOP), (shop, order) -> shop, String::concat);
+                        default ->
+                            orders.repartition()
+                                    .join(
+                                            builder.stream(
+                                                            "plans",
+                                                            BY_SHOP.withTimestampExtractor((record, previous) -> 0L))
+                                                    .repartition()
+                                                    .toTable(),
+                                            String::concat);
+                    });
+        }));
+
+        assertThat(rig.lines.values("out")).hasSize(SHOPS);
+    }
+
+    @Test
+    void keysThatWerePlacedByOtherBytesAreNotJoinedWithARepartitioning() throws Exception {
+        KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> write(builder.stream("orders", BY_SHOP)
+                        .selectKey((shop, order) -> shop)
+                        .join(builder.table("plans", BY_SHOP), String::concat, Joined.with(SHOP, TEXT, TEXT))));
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("Put repartition()");
+    }
+
+    @Test
+    void topicsThatWerePlacedByDifferentBytesAreNotJoined() throws Exception {
+        rig.client.createTopic("compact", 3, Map.of());
+        for (int i = 0; i < SHOPS; i++) {
+            rig.lines.writeByKey("compact", "{\"town\":\"Ulm\",\"number\":" + i + "}", "order", 2_000);
+        }
+
+        KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> write(
+                        builder.stream("compact", BY_SHOP).join(builder.table("plans", BY_SHOP), String::concat)));
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("the producer of plans serializes keys differently");
+    }
+
+    @Test
+    void topicWithOtherBytesForItsKeysIsNoChangelog() throws Exception {
+        var builder = new StreamsBuilder();
+        write(builder.stream("orders", BY_SHOP).join(builder.table("plans", BY_SHOP), String::concat));
+        Properties settings = rig.settings("topology.optimization", "all");
+
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder.build(settings), settings);
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("reuse.ktable.source.topics");
+    }
+
+    private static void write(KStream<?, ?> results) {
+        results.map((key, result) -> KeyValue.pair("all", result.toString())).to("out", Produced.with(TEXT, TEXT));
+    }
+}
