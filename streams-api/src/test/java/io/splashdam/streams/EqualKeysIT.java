@@ -1,6 +1,7 @@
 package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
@@ -8,6 +9,7 @@ import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.serde.JsonSerde;
@@ -130,6 +132,34 @@ class EqualKeysIT {
                         builder.stream("compact", BY_SHOP).join(builder.table("plans", BY_SHOP), String::concat)));
 
         assertThat(Rig.failureOf(app)).hasStackTraceContaining("the producer of plans serializes keys differently");
+    }
+
+    @Test
+    void repartitioningOfRewrittenKeysCannotBeRemoved() throws Exception {
+        try (KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.stream("orders", BY_SHOP)
+                        .repartition()
+                        .groupByKey()
+                        .count(Materialized.as("counts")))) {
+            Rig.catchUp(app);
+        }
+
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, EqualKeysIT::count)).hasMessageContaining("store counts");
+    }
+
+    @Test
+    void queryFindsAKeyInThePartitionThatItsProducerChose() throws Exception {
+        KafkaStreams app = rig.start(Mode.EMBEDDED, EqualKeysIT::count);
+        Rig.catchUp(app);
+
+        for (int i = 0; i < SHOPS; i++) {
+            assertThat(app.<Shop, Long>store("counts").get(new Shop("Ulm", i))).isEqualTo(1);
+        }
+    }
+
+    private static void count(StreamsBuilder builder) {
+        builder.stream("orders", BY_SHOP).groupByKey().count(Materialized.as("counts"));
     }
 
     @Test

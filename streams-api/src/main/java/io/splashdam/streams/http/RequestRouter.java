@@ -7,7 +7,6 @@ import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.query.AppQueries;
 import io.splashdam.streams.engine.query.AskedStore;
 import io.splashdam.streams.engine.query.StoreOwner;
-import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.picture.TopologyPicture;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -143,18 +142,22 @@ final class RequestRouter {
         byte[] key = Keys.bytes(store.key(), text);
         StorePage.Query query = new StorePage.Query(
                 key, key, parameters.timeMs("fromTime", 0), parameters.timeMs("toTime", Long.MAX_VALUE));
-        int partition =
-                PartitionHash.partition(key, 0, key.length, store.owner().partitions());
-        if (!store.owner().has(partition)) {
-            return redirect(store, partition, request);
+        List<Integer> partitions = store.partitionsOf(key);
+        for (int partition : partitions) {
+            if (!store.owner().has(partition)) {
+                return redirect(store, partition, request);
+            }
+            Rows found = Rows.ofKey(store, partition, query, parameters.number("limit", DEFAULT_ROWS, MAX_ROWS));
+            if (!found.rows().isEmpty()) {
+                // Windows and sessions have an end. A key can have several of them.
+                boolean isOne = !found.rows().get(0).containsKey("end");
+                return isOne ? ResponseJson.page(found.rows().get(0)) : response(store, found);
+            }
         }
-        Rows found = Rows.ofKey(store, partition, query, parameters.number("limit", DEFAULT_ROWS, MAX_ROWS));
-        if (found.rows().isEmpty()) {
-            throw new QueryFailure(Page.NOT_FOUND, "Store " + store.name() + " does not contain the key " + text);
-        }
-        // Windows and sessions have an end. A key can have several of them.
-        boolean isOne = !found.rows().get(0).containsKey("end");
-        return isOne ? ResponseJson.page(found.rows().get(0)) : response(store, found);
+        String scope = partitions.size() == store.owner().partitions()
+                ? ""
+                : " in this instance. If the key's producer does not partition like the application, query the other instances too";
+        throw new QueryFailure(Page.NOT_FOUND, "Store " + store.name() + " does not contain the key " + text + scope);
     }
 
     private Page redirect(AskedStore store, int partition, Request request) {

@@ -12,6 +12,7 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.metrics.SerdeMeter;
 import io.splashdam.streams.engine.serde.CodecSerde;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     private final ObjectMapper mapper;
     private final ObjectReader reader;
     private final ObjectWriter writer;
+    private final boolean sorts;
 
     /** Reads the same objects faster, but does not explain failures. Null with a mapper of the application. */
     private final @Nullable ObjectReader quickReader;
@@ -31,11 +33,12 @@ final class JsonCodec<T> implements CodecSerde<T> {
     /** Null until it is needed. */
     private @Nullable JsonCodec<T> ofKeys;
 
-    JsonCodec(Class<T> type, ObjectMapper mapper, ObjectWriter writer, boolean hasDefaultRules) {
+    JsonCodec(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules, boolean sorts) {
+        this.sorts = sorts;
         this.type = type;
         this.mapper = mapper;
         this.reader = mapper.readerFor(type);
-        this.writer = writer.forType(type);
+        this.writer = sorts ? SortingGenerator.configure(mapper.writerFor(type)) : mapper.writerFor(type);
         this.quickReader = hasDefaultRules
                 ? reader.withAttribute(RecordReader.ALLOWED, true).with(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
                 : null;
@@ -45,8 +48,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     @Override
     public synchronized JsonCodec<T> forKeys() {
         if (ofKeys == null) {
-            ofKeys = new JsonCodec<>(type, mapper, SortedKeys.writer(mapper), quickReader != null);
-            ofKeys.ofKeys = ofKeys;
+            ofKeys = sorts ? this : new JsonCodec<>(type, mapper, quickReader != null, true);
         }
         return ofKeys;
     }
@@ -55,10 +57,12 @@ final class JsonCodec<T> implements CodecSerde<T> {
     public void serialize(T value, ByteSink into) {
         SerdeMeter meter = SerdeMeter.enter();
         try {
-            byte[] bytes = writer.writeValueAsBytes(value);
+            byte[] bytes = sorts ? SortingGenerator.write(writer, value) : writer.writeValueAsBytes(value);
             into.write(bytes, 0, bytes.length);
         } catch (JsonProcessingException e) {
             throw new SerializationException("A " + type.getName() + " cannot be written as JSON: " + reason(e), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } finally {
             meter.exit();
         }

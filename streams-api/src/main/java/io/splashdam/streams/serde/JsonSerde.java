@@ -35,7 +35,7 @@ public final class JsonSerde<T> implements Serde<T> {
     private final JsonCodec<T> codec;
 
     private JsonSerde(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules) {
-        this.codec = new JsonCodec<>(type, mapper, mapper.writer(), hasDefaultRules);
+        this.codec = new JsonCodec<>(type, mapper, hasDefaultRules, false);
     }
 
     /** Creates a serde with the rules that are described above. */

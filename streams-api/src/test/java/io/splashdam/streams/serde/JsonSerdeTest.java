@@ -20,8 +20,15 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import org.apache.kafka.common.errors.SerializationException;
 import org.junit.jupiter.api.Test;
@@ -73,6 +80,39 @@ class JsonSerdeTest {
 
         @JsonUnwrapped
         public Bean bean = new Bean();
+    }
+
+    record Ring(int size) {}
+
+    record Square(int size) {}
+
+    record Mixed(
+            @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS) Set<Record> shapes,
+            Map<Locale, List<String>> texts,
+            Set<String> names) {}
+
+    @Test
+    void keysInAnyOrderHaveTheSameBytesAndAreReadBack() {
+        var keys = JsonSerde.of(Mixed.class).forKeys();
+        List<String> texts = List.of("\\", "\",", "\\\"]", "{", "", "é😀");
+        Set<String> written = new HashSet<>();
+        var random = new Random(1);
+        for (int i = 0; i < 50; i++) {
+            Map<Locale, List<String>> map = new LinkedHashMap<>();
+            shuffled(List.of(Locale.US, Locale.ITALY), random).forEach(locale -> map.put(locale, texts));
+            var key = new Mixed(shuffled(List.of(new Ring(1), new Square(1)), random), map, shuffled(texts, random));
+            byte[] bytes = keys.serializer().serialize("t", key);
+
+            assertThat(keys.deserializer().deserialize("t", bytes)).isEqualTo(key);
+            written.add(new String(bytes, UTF_8));
+        }
+        assertThat(written).hasSize(1);
+    }
+
+    private static <T> Set<T> shuffled(List<T> elements, Random random) {
+        List<T> copy = new ArrayList<>(elements);
+        Collections.shuffle(copy, random);
+        return new LinkedHashSet<>(copy);
     }
 
     record Tags(Set<Set<String>> sets, Map<String, Integer> map, List<String> list) {}

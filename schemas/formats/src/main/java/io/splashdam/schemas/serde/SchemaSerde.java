@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.avro.Schema;
@@ -189,14 +190,16 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
 
     /**
      * Registers the schema of a store, and returns a word for {@link #hasRegistration}. A generic serde does not know its
-     * schemas in advance, and registers a marker by which a later start recognizes the registry.
+     * schemas in advance, and registers a new, unique marker by which a later start recognizes the registry.
      */
     String register() {
-        Binding binding = Objects.requireNonNullElseGet(
-                fixed,
-                () -> AvroFormat.INSTANCE.bind(
-                        Schema.createRecord("GenericState", null, "splashdam", false, List.of())));
+        Binding binding = Objects.requireNonNullElseGet(fixed, SchemaSerde::newMarker);
         return registration(session().id(null, binding));
+    }
+
+    private static Binding newMarker() {
+        String namespace = "splashdam_" + UUID.randomUUID().toString().replace('-', '_');
+        return AvroFormat.INSTANCE.bind(Schema.createRecord("GenericState", null, namespace, false, List.of()));
     }
 
     /** Returns true if an id still stands for the same schema. Takes a result of {@link #register} of any serde. */

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
@@ -35,6 +36,9 @@ record Placement(String storeKeys, Supplier<Keys> ofEntries, Function<String, Ke
     private static final String HASH = "hash";
     private static final String WITH = " with ";
     private static final String PRODUCERS = "producers of ";
+
+    /** Matches a way with a standard serde. Other serdes may write other bytes than the producers have hashed (ADR 127). */
+    private static final Pattern COPIED_KEYS = Pattern.compile(WITH + "([a-z]+|ByteArraySerde|BytesSerde) keys$");
 
     /** What a sample shows about the partitions of keys. */
     enum Keys {
@@ -123,7 +127,9 @@ record Placement(String storeKeys, Supplier<Keys> ofEntries, Function<String, Ke
 
     /** Replaces producers by the hash that places keys as they do, if there is one. */
     private Set<String> sampled(Stream<String> ways) {
-        return ways.map(way -> way.startsWith(PRODUCERS) && ofProducers.apply(input(way)) == Keys.HASHED
+        return ways.map(way -> way.startsWith(PRODUCERS)
+                                && COPIED_KEYS.matcher(way).find()
+                                && ofProducers.apply(input(way)) == Keys.HASHED
                         ? HASH + way.substring(way.indexOf(WITH))
                         : way)
                 .collect(Collectors.toSet());

@@ -72,7 +72,11 @@ record StoreSchemas(String side, boolean isOfKeys, RegistrySerde serde) {
         Stream<String> readable =
                 list(before, SCHEMAS).filter(id -> reasons(id, schemas).isEmpty());
         Stream<String> registered = list(before, REGISTRATIONS).filter(this::isRegistered);
-        return (isGeneric() ? now : now.with(side + SCHEMAS, joined(readable, id())))
+        if (isGeneric()) {
+            String known = registered.collect(Collectors.joining(","));
+            return now.with(side + REGISTRATIONS, known.isEmpty() ? ask(serde::register) : known);
+        }
+        return now.with(side + SCHEMAS, joined(readable, id()))
                 .with(side + REGISTRATIONS, joined(registered, ask(serde::register)));
     }
 

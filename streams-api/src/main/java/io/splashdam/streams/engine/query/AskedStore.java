@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.stores.StoreViews;
 import io.splashdam.streams.engine.stores.ValueForm;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.processor.StateStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -31,23 +32,38 @@ public record AskedStore(
                 partition, level == IsolationLevel.READ_COMMITTED ? store -> store.readCommitted(query) : query);
     }
 
-    /** Returns the partitions of this instance. A key is looked up only in the partition of the default partitioner. */
+    /**
+     * Returns the partitions in which a key is looked up. These are all partitions of this instance, because a producer may
+     * have another partitioner. The partition of the default partitioner comes first, or last if another instance has it.
+     */
+    public List<Integer> partitionsOf(byte[] key) {
+        int usual = PartitionHash.partition(key, 0, key.length, owner.partitions());
+        List<Integer> all = new ArrayList<>();
+        IntStream.range(0, owner.partitions())
+                .filter(each -> each != usual && owner.has(each))
+                .forEach(all::add);
+        all.add(owner.has(usual) ? 0 : all.size(), usual);
+        return all;
+    }
+
+    /** Returns the partitions of this instance. */
     ProvidedStores partitions(StoreSpec spec) {
         return new ProvidedStores(
                 () -> IntStream.range(0, owner.partitions())
                         .filter(owner::has)
                         .mapToObj(partition -> view(spec, partition))
                         .toList(),
-                wanted -> List.of(view(spec, partitionOf(wanted))),
+                wanted -> partitionsOf(bytesOf(wanted)).stream()
+                        .map(partition -> view(spec, partition))
+                        .toList(),
                 ValueForm.PLAIN,
                 level);
     }
 
     // The caller names the types that the topology gave the store.
     @SuppressWarnings("unchecked")
-    private int partitionOf(Object wanted) {
-        byte[] bytes = SerdeMismatch.bytes((Codec<Object>) key, wanted);
-        return PartitionHash.partition(bytes, 0, bytes.length, owner.partitions());
+    private byte[] bytesOf(Object wanted) {
+        return SerdeMismatch.bytes((Codec<Object>) key, wanted);
     }
 
     private StateStore view(StoreSpec spec, int partition) {

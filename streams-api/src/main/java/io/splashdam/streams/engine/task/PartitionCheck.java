@@ -33,7 +33,7 @@ sealed interface PartitionCheck {
                     + " joins it with repartitioned records, and those with its key go to partition " + expected
                     + ". The producer uses another partitioner or serializes keys differently, or partitions have been added. Put repartition() between"
                     + " the topic and the join (for a table: stream().repartition().toTable()), or write to a new topic"
-                    + " with the partitioner of Kafka's Java client (in librdkafka: partitioner=murmur2_random) and the application's serde."
+                    + " with the partitioner of Kafka's Java client (in librdkafka: partitioner=murmur2_random) and the application's serde (for JSON: JsonSerde.forKeys())."
                     + " Then process the input again with splashdam reset";
         }
     }
