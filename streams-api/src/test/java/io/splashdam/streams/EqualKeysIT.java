@@ -131,7 +131,7 @@ class EqualKeysIT {
                 builder -> write(
                         builder.stream("compact", BY_SHOP).join(builder.table("plans", BY_SHOP), String::concat)));
 
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining("the producer of plans serializes keys differently");
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("One key has two forms");
     }
 
     @Test
@@ -160,6 +160,15 @@ class EqualKeysIT {
 
     private static void count(StreamsBuilder builder) {
         builder.stream("orders", BY_SHOP).groupByKey().count(Materialized.as("counts"));
+    }
+
+    @Test
+    void keyInTwoFormsIsNotCounted() throws Exception {
+        rig.lines.writeByKey("orders", "{\"town\": \"Ulm\", \"number\": 1}", "order", 2_000);
+
+        KafkaStreams app = rig.start(Mode.EMBEDDED, EqualKeysIT::count);
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("One key has two forms");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.splashdam.streams.http;
 import io.splashdam.broker.console.Page;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -30,11 +31,11 @@ final class Keys {
 
     /**
      * Returns the serialized key. The text of a number is parsed. For all other types, such as strings, JSON and UUIDs,
-     * the serialized key is the text in UTF-8.
+     * the serde reads the text in UTF-8 and writes the key again.
      *
      * @throws QueryFailure if the text is not a valid key
      */
-    static byte[] bytes(Codec<?> serde, String text) {
+    static <T> byte[] bytes(Codec<T> serde, String text) {
         try {
             for (NumberFormat<?> number : NUMBERS) {
                 if (number.serde().equals(serde)) {
@@ -42,8 +43,8 @@ final class Keys {
                 }
             }
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-            serde.deserialize(bytes, 0, bytes.length);
-            return bytes;
+            T key = serde.deserialize(bytes, 0, bytes.length);
+            return key == null ? bytes : SerdeMismatch.bytes(serde, key);
         } catch (RuntimeException e) {
             throw new QueryFailure(
                     Page.BAD_REQUEST,

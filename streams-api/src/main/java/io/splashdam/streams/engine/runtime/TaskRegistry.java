@@ -17,6 +17,7 @@ import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.StoreOpener;
+import io.splashdam.streams.engine.task.KeyForms;
 import io.splashdam.streams.engine.task.LocalPartition;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.PartitionerSample;
@@ -59,6 +60,7 @@ final class TaskRegistry {
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final Map<String, String> topicIds = new HashMap<>();
     private final Map<String, PartitionerSample> partitioners = new HashMap<>();
+    private final Map<Integer, KeyForms> keyForms = new HashMap<>();
     private final StoreOpener stores;
     private final TaskMetricsRecorder metrics;
     private final InputContext context;
@@ -142,7 +144,10 @@ final class TaskRegistry {
                 this::logTopic,
                 topic -> topicIds.computeIfAbsent(topic, logClient::topicId),
                 new TaskBuilder.Partitions(
-                        taskPlan.partitions().getOrDefault(part.id(), 1), this::hashedPartitions, partitioners),
+                        taskPlan.partitions().getOrDefault(part.id(), 1),
+                        this::hashedPartitions,
+                        partitioners,
+                        keyForms.computeIfAbsent(part.id(), id -> new KeyForms())),
                 store -> topology.changelogTopic(config.applicationId(), store),
                 stores::shared,
                 () -> stores.directory(new TaskId(part.id(), partition)).toFile(),

@@ -80,17 +80,24 @@ final class JoinPlacement {
 
     /**
      * Returns the checks for the records that a node receives from a parent. Records are checked where they are first
-     * stored, held or looked up on their way to a join, so that a filter can remove others before.
+     * stored, held or looked up, so that a filter can remove others before.
      */
-    List<PartitionCheck> checks(String parent, TopologyNode child) {
-        if (!keepsRecords(child.name()) || !leadingToJoins.contains(child.name())) {
+    List<PartitionCheck> checks(SubTopology part, String parent, TopologyNode child) {
+        if (!keepsRecords(child.name())) {
             return List.of();
         }
         List<PartitionCheck> checks = new ArrayList<>();
         for (String name :
                 Reachable.from(List.of(parent), each -> keepsRecords(each) ? Stream.empty() : parentsOf(each))) {
             if (nodes.get(name) instanceof SourceNode source) {
-                source.topics().forEach(topic -> check(source, topic).ifPresent(checks::add));
+                for (String topic : source.topics()) {
+                    if (leadingToJoins.contains(child.name())) {
+                        check(source, topic).ifPresent(checks::add);
+                    }
+                    if (partitions.tasks() > 1 && !topology.isRepartition(topic) && part.reachesStoreByKey(source)) {
+                        checkOfForms(source, topic).ifPresent(checks::add);
+                    }
+                }
             }
         }
         return checks;
@@ -118,6 +125,12 @@ final class JoinPlacement {
                                 keys, join.operator(), partitions.hashed().applyAsInt(other), windowBytes)))
                 .findFirst()
                 .or(() -> withInputs(keys, joins));
+    }
+
+    private Optional<PartitionCheck> checkOfForms(SourceNode source, String topic) {
+        return Optional.of(keys(source, topic))
+                .filter(keys -> keys.codec() != null)
+                .map(partitions.forms()::check);
     }
 
     private Optional<PartitionCheck> withInputs(InputKeys keys, List<Copartition> joins) {

@@ -4,8 +4,12 @@ import io.splashdam.streams.engine.operator.Origin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a record of an input topic is in the same partition as its partners of a join (ADR 125). */
-sealed interface PartitionCheck {
+/** Checks that a record of an input topic is in the same partition as the other records with its key (ADRs 125 and 127). */
+interface PartitionCheck {
+    String REPARTITION_ALL =
+            "Put repartition() after each of these inputs (for a table: stream().repartition().toTable())."
+                    + " Then process the input again with splashdam reset";
+
     /** Returns a message if the record shows that partners are in other partitions, and otherwise null. */
     @Nullable
     String problem(Origin origin);
@@ -45,13 +49,12 @@ sealed interface PartitionCheck {
         public @Nullable String problem(Origin origin) {
             byte[] key = own.isOpen() ? keys.produced(origin) : null;
             if (key != null) {
-                own.add(key, keys.rewritten(key), origin.partition().partition(), partitions);
+                own.add(key, origin.partition().partition(), partitions);
             }
             for (int i = 0; i < others.size(); i++) {
                 if (own.contradicts(others.get(i))) {
-                    return "Two joined topics have equal keys in different partitions: " + own
-                            + ", but " + others.get(i) + ". Put repartition() between each topic and the join (for a"
-                            + " table: stream().repartition().toTable()). Then process the input again with splashdam reset";
+                    return "Two joined topics have equal keys in different partitions: " + own + ", but "
+                            + others.get(i) + ". " + REPARTITION_ALL;
                 }
             }
             return null;

@@ -106,17 +106,19 @@ public final class TaskBuilder {
             TaskOrder order) {}
 
     /**
-     * Holds what the checks of joins know about partitions.
+     * Holds what each {@link PartitionCheck} needs.
      *
      * @param tasks the number of tasks of the sub-topology
      * @param hashed returns the number of partitions of a repartition topic; 0 for other topics, and if the producer has
      *     a partitioner of the application
      * @param samples the samples by topic, which the tasks of a thread share
+     * @param forms is shared by the tasks of the sub-topology in a thread
      */
-    public record Partitions(int tasks, ToIntFunction<String> hashed, Map<String, PartitionerSample> samples) {
+    public record Partitions(
+            int tasks, ToIntFunction<String> hashed, Map<String, PartitionerSample> samples, KeyForms forms) {
         /** Turns the checks off. */
         public static Partitions unchecked() {
-            return new Partitions(1, topic -> 0, new HashMap<>());
+            return new Partitions(1, topic -> 0, new HashMap<>(), new KeyForms());
         }
 
         PartitionerSample sample(String topic) {
@@ -249,7 +251,7 @@ public final class TaskBuilder {
     }
 
     private Output.@Nullable Edge checked(String parent, TopologyNode child, Output.@Nullable Edge next) {
-        List<PartitionCheck> checks = placement.checks(parent, child);
+        List<PartitionCheck> checks = placement.checks(part, parent, child);
         if (checks.isEmpty()) {
             return next;
         }
